@@ -6,7 +6,7 @@
 #include <array>
 
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
+#include "core/base/text.hpp"
 #include "status/status_lines.hpp"
 #include "status/style.hpp"
 

@@ -9,7 +9,7 @@
 
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
+#include "core/base/text.hpp"
 #include "core/fencing/device.hpp"
 #include "core/health/clones.hpp"
 #include "core/health/serving.hpp"

@@ -5,7 +5,7 @@
 
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
+#include "core/base/text.hpp"
 #include "core/health/clones.hpp"
 #include "core/model/outcome_text.hpp"
 #include "core/model/text.hpp"

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/text.hpp"
 #include "core/health/clones.hpp"
 #include "core/model/text.hpp"
 #include "status/event_json.hpp"

@@ -7,7 +7,7 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
+#include "core/base/text.hpp"
 #include "core/health/clones.hpp"
 #include "core/health/serving.hpp"
 #include "core/health/slow_stops.hpp"

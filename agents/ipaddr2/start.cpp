@@ -7,7 +7,7 @@
 
 #include "agents/ipaddr2/actions.hpp"
 #include "agents/ipaddr2/announcer.hpp"
-#include "core/base/split.hpp"
+#include "core/base/text.hpp"
 #include "platform/clock/clock.hpp"
 
 namespace duet::ipaddr2 {

@@ -6,8 +6,8 @@
 #include <cerrno>
 #include <utility>
 
-#include "core/base/ascii.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/base/text.hpp"
 #include "platform/clock/clock.hpp"
 
 namespace duet::service_check {

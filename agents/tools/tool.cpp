@@ -7,9 +7,9 @@
 #include <algorithm>
 
 #include "core/agentapi/dlm_settings.hpp"
-#include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/model/agent_calls.hpp"
 
 namespace duet::tools {

@@ -15,6 +15,7 @@
 #include "core/agentapi/ocf_call.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/model/known_agents.hpp"
 #include "core/model/stop_time.hpp"
 #include "platform/process/agent_file.hpp"

@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "cli/words/words.hpp"
-#include "core/base/ascii.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/base/text.hpp"
 #include "core/model/options.hpp"
 
 namespace duet::cli {

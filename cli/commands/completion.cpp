@@ -15,6 +15,7 @@
 #include "cli/words/arguments.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/model/meta_options.hpp"
 #include "core/model/option_tables.hpp"
 #include "core/model/options.hpp"

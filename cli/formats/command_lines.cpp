@@ -13,6 +13,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/look_alikes.hpp"
+#include "core/base/text.hpp"
 
 namespace duet::cli {
 
@@ -59,7 +60,7 @@ std::vector<std::string_view> physical_lines(std::string_view text) {
 
 /// Without the blanks around it, and without a comment that follows something.
 std::string_view bare_line(std::string_view line) {
-  line.remove_prefix(std::min(line.find_first_not_of(line_blanks), line.size()));
+  line = trimmed_front(line, line_blanks);
   return line.substr(0, line.substr(0, line.find(" #")).find_last_not_of(line_blanks) + 1);
 }
 
@@ -96,7 +97,7 @@ class Bracket {
 };
 
 bool begins_command(std::string_view line) {
-  line.remove_prefix(std::min(line.find_first_not_of(line_blanks), line.size()));
+  line = trimmed_front(line, line_blanks);
   return line.starts_with("duet ") || line.starts_with("pcs ");
 }
 

@@ -4,7 +4,6 @@
 #include "cli/formats/config_json_reader.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <nlohmann/json.hpp>
 
 #include "cli/formats/config_text.hpp"
@@ -13,6 +12,7 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/message/secret_use.hpp"
 #include "core/model/config_fields.hpp"
 #include "core/model/similar.hpp"
@@ -77,13 +77,9 @@ class Reader {
     return found.value_or("");
   }
   std::uint32_t number(const Json& object, const char* key) {
-    const std::string found = text(object, key);
-    std::uint32_t value = 0;
-    const auto [end, error] = std::from_chars(found.data(), found.data() + found.size(), value);
-    if (error != std::errc{} || end != found.data() + found.size()) {
-      complain(formatted("'{}' must be a non-negative integer", key));
-    }
-    return value;
+    const auto value = parse_number<std::uint32_t>(text(object, key));
+    if (!value) complain(formatted("'{}' must be a non-negative integer", key));
+    return value.value_or(0);
   }
   bool boolean(const Json& object, const char* key, const char* usual) {
     const auto value = parse_bool(text(object, key, usual));

@@ -11,6 +11,7 @@
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/model/members.hpp"
 #include "core/model/options.hpp"
 #include "status/time_text.hpp"

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "cli/words/words.hpp"
+#include "core/base/text.hpp"
 
 namespace duet::cli {
 
@@ -59,7 +60,7 @@ TextKind kind_of_text(std::string_view text) {
   const std::string plain = plain_beginning(text);
   // Later lines are examined too, because a copy from a terminal begins with a prompt or a warning.
   for (std::string_view line : split(plain, '\n')) {
-    line.remove_prefix(std::min(line.find_first_not_of(' '), line.size()));
+    line = trimmed_front(line, " ");
     if (line.starts_with('<') || line.starts_with('{')) return {.is_structured = true};
     const std::string_view word = line.substr(0, line.find(' '));
     for (const OtherFormat& format : other_text_formats) {

@@ -8,7 +8,7 @@
 #include "cli/grammar/parse.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
+#include "core/base/text.hpp"
 
 namespace duet::cli {
 

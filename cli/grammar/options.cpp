@@ -6,6 +6,7 @@
 
 #include "cli/grammar/command.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/text.hpp"
 
 namespace duet::cli {
 

@@ -11,6 +11,7 @@
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/base/url_text.hpp"
 
 namespace duet::cli {

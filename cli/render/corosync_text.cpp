@@ -4,12 +4,12 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <nlohmann/json.hpp>
 
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "status/json_text.hpp"
 
 namespace duet::cli {
@@ -42,7 +42,7 @@ void take_link(CorosyncModel& model, const setup::ConfEntry& section) {
   OptionPairs pairs;
   for (const auto& entry : section.entries) {
     if (entry.name == "linknumber") {
-      std::from_chars(entry.value.data(), entry.value.data() + entry.value.size(), number);
+      number = leading_number<unsigned>(entry.value).value_or(number);
       continue;
     }
     const auto option = setup::check_option(OptionGroup::link, entry.name, "");

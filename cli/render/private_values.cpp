@@ -10,8 +10,8 @@
 #include "cli/words/words.hpp"
 #include "core/agentapi/kept_secrets.hpp"
 #include "core/agentapi/secrets.hpp"
-#include "core/base/ascii.hpp"
 #include "core/base/ip_address.hpp"
+#include "core/base/text.hpp"
 #include "core/model/service_check.hpp"
 
 namespace duet::cli {
@@ -86,16 +86,6 @@ std::string option_argument(std::string_view text, const ValueWord& word) {
   return is_option ? word.lower.substr(1) : "";
 }
 
-std::vector<std::string_view> fields_of(std::string_view text, std::string_view separators) {
-  std::vector<std::string_view> fields;
-  for (std::size_t at = 0; at < text.size();) {
-    const std::size_t end = std::min(text.find_first_of(separators, at), text.size());
-    if (end > at) fields.push_back(text.substr(at, end - at));
-    at = end + 1;
-  }
-  return fields;
-}
-
 void mark_range(std::vector<bool>& marks, std::size_t begin, std::size_t end) {
   for (; begin < end; ++begin) marks[begin] = true;
 }
@@ -131,7 +121,7 @@ bool is_setting_byte(char c) {
 
 /// Without the dashes of an option, and without what an agent's environment puts before it.
 std::string_view bare_setting_name(std::string_view name) {
-  name.remove_prefix(std::min(name.find_first_not_of('-'), name.size()));
+  name = trimmed_front(name, "-");
   for (const std::string_view prefix : {"OCF_RESKEY_", "CRM_meta_"}) {
     if (name.starts_with(prefix)) name.remove_prefix(prefix.size());
   }
@@ -264,15 +254,15 @@ ValueMask::ValueMask(PrivateValues values) : values_{std::move(values)} {
     if (is_list_of_names(value)) continue;
     for (const bool skips_escapes : {false, true}) learn_words(value, skips_escapes);
     learn_literal(value);
-    for (const std::string_view field : fields_of(value, " \t\n,'\"")) {
+    for (const std::string_view field : split(value, " \t\n,'\"")) {
       learn_literal(field.substr(field.find('=') + 1));
-      for (const std::string_view part : fields_of(field, "=:@")) learn_literal(part);
+      for (const std::string_view part : split(field, "=:@")) learn_literal(part);
     }
   }
 }
 
 bool ValueMask::is_list_of_names(std::string_view value) const {
-  return std::ranges::all_of(fields_of(value, " ,;"), [this](std::string_view field) {
+  return std::ranges::all_of(split(value, " ,;"), [this](std::string_view field) {
     const std::size_t suffix = field.find_last_not_of("0123456789");  // a port or a prefix length
     const bool has_suffix = suffix != std::string_view::npos && (field[suffix] == '/' || field[suffix] == ':');
     return values_.public_.contains(std::string{field}) || net::parse_address(field) ||

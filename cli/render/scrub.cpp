@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "core/agentapi/secrets.hpp"
-#include "core/base/ascii.hpp"
+#include "core/base/text.hpp"
 #include "core/base/url_text.hpp"
 #include "status/json_text.hpp"
 

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "cli/words/words.hpp"
+#include "core/base/text.hpp"
 #include "status/json_text.hpp"
 
 namespace duet::cli {

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/limits.hpp"
+#include "core/base/text.hpp"
 #include "core/model/similar.hpp"
 
 namespace duet::cli {
@@ -20,17 +20,6 @@ bool is_digit(char c) {
   return c >= '0' && c <= '9';
 }
 }  // namespace
-
-std::vector<std::string_view> split(std::string_view text, char separator) {
-  std::vector<std::string_view> parts;
-  while (!text.empty()) {
-    const auto end = text.find(separator);
-    if (end != 0) parts.push_back(text.substr(0, end));
-    if (end == std::string_view::npos) break;
-    text.remove_prefix(end + 1);
-  }
-  return parts;
-}
 
 std::string nearest(std::string_view typed, const std::vector<std::string>& candidates) {
   constexpr std::size_t longest_word = 200;  // what is longer is no misspelling, and would only cost time

@@ -9,13 +9,10 @@
 #include <utility>
 #include <vector>
 
-#include "core/base/join.hpp"
 #include "core/base/shell_word.hpp"
+#include "core/base/text.hpp"
 
 namespace duet::cli {
-
-/// Parts between separators; no empty parts.
-[[nodiscard]] std::vector<std::string_view> split(std::string_view text, char separator);
 
 /// The candidate that was probably meant (core/model/similar.hpp); empty if none is near enough.
 [[nodiscard]] std::string nearest(std::string_view typed, const std::vector<std::string>& candidates);

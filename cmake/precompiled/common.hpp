@@ -17,9 +17,9 @@
 
 #include "core/base/bytes.hpp"
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/result.hpp"
+#include "core/base/text.hpp"
 
 namespace duet::precompiled {
 

@@ -5,18 +5,9 @@
 
 #include "core/admin/common.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 
 namespace duet::admin {
-
-namespace {
-
-std::string joined(const std::vector<ObjectId>& ids) {
-  std::string text;
-  for (const ObjectId& id : ids) text += (text.empty() ? "" : ",") + id;
-  return text;
-}
-
-}  // namespace
 
 Outcome apply(ClusterConfig& config, const CreateDevice& request) {
   const FenceDevice& asked = request.device;
@@ -46,7 +37,7 @@ Outcome apply(ClusterConfig& config, const AddLevel& request) {
     if (level.devices == asked.devices) return unchanged();
     const std::string name = config.node_name(asked.target);
     return Error{Errc::exists, formatted("level {} of {} exists with other devices", asked.level, name),
-                 formatted("{} (now)  {} (asked)", joined(level.devices), joined(asked.devices)),
+                 formatted("{} (now)  {} (asked)", join(level.devices, ","), join(asked.devices, ",")),
                  formatted("duet stonith level delete {} {}", asked.level, name)};
   }
   const auto after = std::find_if(config.levels.begin(), config.levels.end(), [&](const FenceLevel& level) {

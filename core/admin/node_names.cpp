@@ -6,8 +6,7 @@
 
 #include "core/admin/common.hpp"
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
-#include "core/base/same_word.hpp"
+#include "core/base/text.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/rule.hpp"
 

@@ -10,6 +10,7 @@
 
 #include "core/agentapi/service_log.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/text.hpp"
 
 namespace duet {
 
@@ -18,11 +19,6 @@ namespace {
 using LineSeverity = AgentLine::Severity;
 
 constexpr std::size_t error_line_limit = 176;  // two lines plus the executor's prefix fit into a failure reason
-
-std::string_view without_blanks(std::string_view text) {
-  const auto begin = text.find_first_not_of(" \t\r");
-  return begin == std::string_view::npos ? "" : text.substr(begin, text.find_last_not_of(" \t\r") - begin + 1);
-}
 
 std::optional<AgentLine> with_severity(std::string_view text) {
   constexpr std::array<std::pair<std::string_view, LineSeverity>, 9> tags{{{"ocf-exit-reason:", LineSeverity::error},
@@ -35,7 +31,7 @@ std::optional<AgentLine> with_severity(std::string_view text) {
                                                                            {"INFO:", LineSeverity::info},
                                                                            {"DEBUG:", LineSeverity::debug}}};
   for (const auto& [tag, severity] : tags) {
-    if (text.starts_with(tag)) return AgentLine{severity, without_blanks(text.substr(tag.size()))};
+    if (text.starts_with(tag)) return AgentLine{severity, trimmed(text.substr(tag.size()))};
   }
   return std::nullopt;
 }
@@ -54,10 +50,8 @@ std::string_view behind_time(std::string_view line) {
 
 std::vector<AgentLine> agent_lines(std::string_view output) {
   std::vector<AgentLine> lines;
-  for (std::size_t at = 0; at < output.size();) {
-    const std::size_t end = std::min(output.find('\n', at), output.size());
-    const std::string_view text = without_blanks(output.substr(at, end - at));
-    at = end + 1;
+  for (const std::string_view written : split(output, '\n')) {
+    const std::string_view text = trimmed(written);
     auto line = with_severity(text);
     if (!line) line = with_severity(behind_time(text));
     if (!line) line = AgentLine{LineSeverity::plain, text};

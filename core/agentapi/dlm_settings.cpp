@@ -8,7 +8,7 @@
 #include "core/agentapi/ocf_call.hpp"
 #include "core/base/concat.hpp"
 #include "core/base/escape.hpp"
-#include "core/base/split.hpp"
+#include "core/base/text.hpp"
 
 namespace duet {
 

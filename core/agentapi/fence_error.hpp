@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <string_view>
 
+#include "core/base/text.hpp"
+
 namespace duet {
 
 /// The last line that is logged as an error, without its time and level. Failing that, the last line that is neither
@@ -14,10 +16,8 @@ namespace duet {
   constexpr std::string_view error_level = "ERROR: ";
   std::string_view logged;
   std::string_view plain;
-  while (!output.empty()) {
-    std::string_view line = output.substr(0, output.find('\n'));
-    output.remove_prefix(std::min(line.size() + 1, output.size()));
-    line = line.substr(0, line.find_last_not_of(" \t\r") + 1);
+  for (const std::string_view written : split(output, '\n')) {
+    const std::string_view line = trimmed_back(written);
     const auto has = [&](std::string_view part) { return line.contains(part); };
     if (line.empty() || has("Please use '-h' for usage") || has("WARNING: ") || has("Warning: ") || has("INFO: ") ||
         has("DEBUG: "))

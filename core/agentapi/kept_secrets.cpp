@@ -6,6 +6,8 @@
 #include <optional>
 #include <tuple>
 
+#include "core/base/text.hpp"
+
 namespace duet {
 
 namespace {
@@ -25,16 +27,6 @@ std::optional<Line> read_line(std::string_view text) {
   return line;
 }
 
-std::vector<std::string_view> lines_of(std::string_view text) {
-  std::vector<std::string_view> lines;
-  while (!text.empty()) {
-    const std::size_t end = std::min(text.find('\n'), text.size());
-    if (end > 0) lines.push_back(text.substr(0, end));
-    text.remove_prefix(std::min(end + 1, text.size()));
-  }
-  return lines;
-}
-
 /// Why a line deserves room in the file, the strongest reason first.
 enum class Claim : std::uint8_t { untouchable, present, needed, past, none };
 
@@ -52,7 +44,7 @@ void rank(std::vector<Candidate>& lines, const OfferedSecrets& offer, const std:
     for (const std::string& reference : use->present) claims.try_emplace(reference, Claim::present, 0);
   }
   for (const std::string& reference : offer.held) claims.try_emplace(reference, Claim::present, 0);
-  for (const std::string_view text : lines_of(offer.needed)) {
+  for (const std::string_view text : split(offer.needed, '\n')) {
     claims.try_emplace(text.substr(0, reference_size), Claim::needed, claims.size());
   }
   for (std::size_t age = 0; use && age < use->past.size(); ++age) {
@@ -123,19 +115,19 @@ std::string references_text(const SecretReferences& references) {
 
 SecretReferences references_in(std::string_view lines) {
   SecretReferences references;
-  for (const std::string_view line : lines_of(lines)) references.emplace(line.substr(0, reference_size));
+  for (const std::string_view line : split(lines, '\n')) references.emplace(line.substr(0, reference_size));
   return references;
 }
 
 Result<AddedSecrets> add_secrets(std::string_view kept, const OfferedSecrets& offer, std::size_t limit,
                                  const AskSecretUse& ask_use) {
   std::set<std::string_view> known;
-  for (const std::string_view text : lines_of(kept)) {
+  for (const std::string_view text : split(kept, '\n')) {
     if (const auto line = read_line(text)) known.insert(line->reference);
   }
   std::vector<Candidate> lines;
   for (const std::string_view more : {offer.spare, offer.needed}) {
-    for (const std::string_view text : lines_of(more)) {
+    for (const std::string_view text : split(more, '\n')) {
       const auto line = read_line(text);
       if (!line) return fail(Errc::malformed, "secrets of agents", "a line is not REFERENCE VALUE");
       if (known.insert(line->reference).second) lines.push_back({text, true});
@@ -143,7 +135,7 @@ Result<AddedSecrets> add_secrets(std::string_view kept, const OfferedSecrets& of
   }
   AddedSecrets added{kept};
   if (lines.empty()) return added;
-  for (const std::string_view text : lines_of(kept)) lines.push_back({text});
+  for (const std::string_view text : split(kept, '\n')) lines.push_back({text});
   std::size_t size = 0;
   for (const Candidate& line : lines) size += line.text.size() + 1;
   if (size > limit) {
@@ -166,7 +158,7 @@ Result<AddedSecrets> add_secrets(std::string_view kept, const OfferedSecrets& of
 SecretText secrets_named(std::string_view kept, const SecretReferences& references) {
   std::string named;
   named.reserve(kept.size() + 1);  // no copy of it stays behind
-  for (const std::string_view text : lines_of(kept)) {
+  for (const std::string_view text : split(kept, '\n')) {
     const auto line = read_line(text);
     if (line && references.contains(line->reference)) named.append(text).append("\n");
   }
@@ -174,7 +166,7 @@ SecretText secrets_named(std::string_view kept, const SecretReferences& referenc
 }
 
 std::string_view secret_value(std::string_view kept, std::string_view reference) {
-  for (const std::string_view text : lines_of(kept)) {
+  for (const std::string_view text : split(kept, '\n')) {
     const auto line = read_line(text);
     if (line && line->reference == reference) return line->value;
   }
@@ -182,7 +174,7 @@ std::string_view secret_value(std::string_view kept, std::string_view reference)
 }
 
 std::string reference_to(std::string_view kept, std::string_view value) {
-  for (const std::string_view text : lines_of(kept)) {
+  for (const std::string_view text : split(kept, '\n')) {
     const auto line = read_line(text);
     if (line && line->value == value) return std::string{line->reference};
   }
@@ -191,7 +183,7 @@ std::string reference_to(std::string_view kept, std::string_view value) {
 
 std::vector<std::string> kept_values(std::string_view kept) {
   std::vector<std::string> values;
-  for (const std::string_view text : lines_of(kept)) {
+  for (const std::string_view text : split(kept, '\n')) {
     if (const auto line = read_line(text)) values.emplace_back(line->value);
   }
   return values;

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/base/limits.hpp"
+#include "core/base/text.hpp"
 #include "core/xml/document.hpp"
 
 namespace duet {
@@ -20,10 +21,7 @@ bool is_set(const XmlElement& node, const char* name) {
 
 /// Text of an element, white space at both ends removed.
 std::string content(const XmlElement& node) {
-  const std::string& text = node.text;
-  const auto first = text.find_first_not_of(" \t\r\n");
-  if (first == std::string::npos) return {};
-  return text.substr(first, text.find_last_not_of(" \t\r\n") - first + 1);
+  return std::string{trimmed(node.text)};
 }
 
 template <class Visit>

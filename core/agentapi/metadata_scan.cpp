@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "core/base/text.hpp"
+
 namespace duet {
 
 namespace {
@@ -20,10 +22,10 @@ std::string_view take_until(std::string_view& text, std::string_view end) {
 
 /// Removes leading blanks and the name that follows them, and returns the name.
 std::string_view take_xml_name(std::string_view& text) {
-  text.remove_prefix(std::min(text.find_first_not_of(xml_blanks), text.size()));
+  text = trimmed_front(text, xml_blanks);
   const std::string_view name = text.substr(0, text.find_first_of(" \t\r\n=/<>"));
   text.remove_prefix(name.size());
-  text.remove_prefix(std::min(text.find_first_not_of(xml_blanks), text.size()));
+  text = trimmed_front(text, xml_blanks);
   return name;
 }
 

@@ -4,10 +4,9 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
-#include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/text.hpp"
 
 namespace duet {
 
@@ -61,10 +60,7 @@ std::optional<bool> parse_ocf_boolean(std::string_view text) {
 }
 
 std::optional<unsigned> parse_ocf_number(std::string_view text, unsigned max) {
-  unsigned value = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (error != std::errc{} || end != text.data() + text.size() || value > max) return std::nullopt;
-  return value;
+  return parse_between(text, 0U, max);
 }
 
 std::string exit_reason_line(const OcfEnvironment& environment, std::string_view reason) {

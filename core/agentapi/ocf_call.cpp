@@ -8,6 +8,7 @@
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/base/attribute_name.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/text.hpp"
 
 namespace duet {
 
@@ -148,14 +149,10 @@ int exec_failure_code(int error) {
 
 std::string exit_reason(std::string_view output) {
   std::string_view found;
-  while (!output.empty()) {
-    const auto end = output.find('\n');
-    const std::string_view line = output.substr(0, end);
+  for (const std::string_view line : split(output, '\n')) {
     if (line.starts_with(reason_prefix)) found = line.substr(reason_prefix.size());
-    output = end == std::string_view::npos ? std::string_view{} : output.substr(end + 1);
   }
-  while (!found.empty() && (found.front() == ' ' || found.front() == '\t')) found.remove_prefix(1);
-  while (!found.empty() && (found.back() == ' ' || found.back() == '\r')) found.remove_suffix(1);
+  found = trimmed_back(trimmed_front(found, " \t"), " \r");
   // escape_line() marks a cut by "..."; the limit is for the whole.
   return escape_line(found, reason_limit - 3);
 }

@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <initializer_list>
 
-#include "core/base/ascii.hpp"
+#include "core/base/text.hpp"
 
 namespace duet {
 

@@ -7,6 +7,8 @@
 #include <openssl/md5.h>
 #include <openssl/sha.h>
 
+#include "core/base/text.hpp"
+
 namespace duet {
 
 Sha256 sha256(ByteView data) {
@@ -25,17 +27,6 @@ std::string md5_hex(ByteView data) {
   MD5_Update(&context, data.data(), data.size());
   MD5_Final(out.data(), &context);
   return to_hex(out);
-}
-
-std::string to_hex(ByteView data) {
-  constexpr std::string_view digits = "0123456789abcdef";
-  std::string text(data.size() * 2, '0');
-  auto* out = text.data();
-  for (const std::uint8_t byte : data) {
-    *out++ = digits[byte >> 4];
-    *out++ = digits[byte & 0x0FU];
-  }
-  return text;
 }
 
 }  // namespace duet

@@ -20,9 +20,6 @@ using Sha256 = std::array<std::uint8_t, 32>;
 /// Only to compare with the digests that Pacemaker has recorded.
 [[nodiscard]] std::string md5_hex(ByteView data);
 
-/// Lower-case hexadecimal.
-[[nodiscard]] std::string to_hex(ByteView data);
-
 /// Over everything that is added, in order. For comparing, never for security. The same on every machine: nodes compare
 /// their states by it. Length is mixed in with strings, so that ("ab","c") and ("a","bc") differ.
 class QuickDigest {

@@ -8,9 +8,9 @@
 #include <cstdint>
 #include <optional>
 
-#include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 
 namespace duet {
 

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "core/base/text.hpp"
+
 namespace duet {
 
 namespace {
@@ -35,7 +37,6 @@ bool is_foreign_to_xml(std::string_view character) {
 }
 
 void append_escaped(std::string& out, std::uint8_t byte) {
-  constexpr std::string_view digits = "0123456789abcdef";
   switch (byte) {
     case '\n':
       out += "\\n";
@@ -49,9 +50,7 @@ void append_escaped(std::string& out, std::uint8_t byte) {
     default:
       break;
   }
-  out += "\\x";
-  out.push_back(digits[byte >> 4]);
-  out.push_back(digits[byte & 0x0FU]);
+  out += "\\x" + to_hex({&byte, 1});
 }
 
 enum class Backslashes : std::uint8_t { kept, doubled };

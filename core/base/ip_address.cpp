@@ -6,7 +6,8 @@
 
 #include <algorithm>
 #include <bit>
-#include <charconv>
+
+#include "core/base/text.hpp"
 
 namespace duet::net {
 
@@ -105,13 +106,8 @@ Result<unsigned> parse_netmask(std::string_view text, Family family) {
     if (!length || *length == 0) return std::unexpected{bad_netmask(text, family)};
     return *length;
   }
-  unsigned length = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), length);
-  const bool whole = error == std::errc{} && end == text.data() + text.size();
-  if (!whole || length == 0 || length > (family == Family::ipv4 ? 32U : 128U)) {
-    return std::unexpected{bad_netmask(text, family)};
-  }
-  return length;
+  if (const auto length = parse_between(text, 1U, family == Family::ipv4 ? 32U : 128U)) return *length;
+  return std::unexpected{bad_netmask(text, family)};
 }
 
 }  // namespace duet::net

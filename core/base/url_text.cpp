@@ -7,8 +7,8 @@
 #include <string_view>
 #include <utility>
 
-#include "core/base/ascii.hpp"
 #include "core/base/ip_address.hpp"
+#include "core/base/text.hpp"
 
 namespace duet {
 

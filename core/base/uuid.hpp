@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-#include "core/base/ascii.hpp"
+#include "core/base/text.hpp"
 
 namespace duet {
 

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "core/base/digest.hpp"
+#include "core/base/text.hpp"
 #include "core/codec/field_wire.hpp"
 #include "core/model/alerts.hpp"
 

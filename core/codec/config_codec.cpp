@@ -5,6 +5,7 @@
 #include "core/base/digest.hpp"
 #include "core/base/format.hpp"
 #include "core/base/limits.hpp"
+#include "core/base/text.hpp"
 #include "core/codec/config_wire.hpp"
 #include "core/codec/envelope.hpp"
 

@@ -10,6 +10,7 @@
 #include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
+#include "core/base/text.hpp"
 #include "core/codec/stream_body.hpp"
 
 namespace duet {

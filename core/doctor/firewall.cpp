@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "core/base/format.hpp"
-#include "core/base/number_text.hpp"
+#include "core/base/text.hpp"
 #include "core/model/dlm.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/finding_codes.hpp"

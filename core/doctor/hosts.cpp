@@ -7,7 +7,7 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
+#include "core/base/text.hpp"
 #include "core/fencing/device_use.hpp"
 #include "core/fencing/off_time.hpp"
 #include "core/fencing/race.hpp"

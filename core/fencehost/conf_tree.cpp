@@ -6,7 +6,7 @@
 
 #include "core/base/escape.hpp"
 #include "core/base/look_alikes.hpp"
-#include "core/base/same_word.hpp"
+#include "core/base/text.hpp"
 
 namespace duet::fencehost {
 

@@ -4,15 +4,13 @@
 #include "core/fencehost/host_config.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <map>
 #include <ranges>
 
-#include "core/base/ascii.hpp"
 #include "core/base/concat.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/look_alikes.hpp"
-#include "core/base/same_word.hpp"
+#include "core/base/text.hpp"
 
 namespace duet::fencehost {
 
@@ -34,10 +32,8 @@ Error bad_value(std::string_view where, const std::string& value, std::string_vi
 }
 
 /// As the original: the number at the beginning of the text, 0 if there is none ("yes" counts as 0).
-int leading_number(const std::string* text) {
-  int number = 0;
-  if (text != nullptr) std::from_chars(text->data(), text->data() + text->size(), number);
-  return number;
+int number_or_zero(const std::string* text) {
+  return text == nullptr ? 0 : leading_number<int>(*text).value_or(0);
 }
 
 std::string listener_key(const HostConfig& config, const char* key) {
@@ -132,10 +128,9 @@ Result<void> read_tcp(const ConfNode& from, HostConfig& config) {
 Result<void> read_pause_hold(const ConfNode& from, Duration& into) {
   const std::string* text = from.find_value("pause_hold");
   if (text == nullptr) return {};
-  std::uint16_t seconds = 0;
-  const auto [end, code] = std::from_chars(text->data(), text->data() + text->size(), seconds);
-  into = seconds * 1s;
-  if (code == std::errc{} && end == text->data() + text->size() && into <= pause_hold_max) return {};
+  const auto seconds = parse_number<std::uint16_t>(*text);
+  into = seconds.value_or(0) * 1s;
+  if (seconds && into <= pause_hold_max) return {};
   return std::unexpected{
       bad_value("backends/libvirt/pause_hold", *text, "0 .. " + std::to_string(pause_hold_max / 1s) + " (seconds)")};
 }
@@ -242,13 +237,6 @@ std::optional<Listener> parse_listener(std::string_view name) {
   return std::nullopt;
 }
 
-std::optional<std::uint16_t> parse_port(std::string_view text) {
-  std::uint16_t port = 0;
-  const auto [end, code] = std::from_chars(text.data(), text.data() + text.size(), port);
-  if (code != std::errc{} || end != text.data() + text.size() || port == 0) return std::nullopt;
-  return port;
-}
-
 Result<HostConfig> read_host_config(const ConfNode& root) {
   const ConfNode* daemon = root.find_node("fence_virtd");
   if (daemon == nullptr) {
@@ -259,10 +247,10 @@ Result<HostConfig> read_host_config(const ConfNode& root) {
   DUET_TRY(choose(*daemon, "backend", {"libvirt"}, "|cpg|"));
   HostConfig config;
   warn_of_repeats(root, "", config.warnings);
-  config.foreground = leading_number(daemon->find_value("foreground")) != 0;
+  config.foreground = number_or_zero(daemon->find_value("foreground")) != 0;
   const std::string* wait = daemon->find_value("wait_for_init");
-  config.wait_for_init = leading_number(wait != nullptr ? wait : daemon->find_value("wait_for_backend")) != 0;
-  config.debug = leading_number(daemon->find_value("debug"));
+  config.wait_for_init = number_or_zero(wait != nullptr ? wait : daemon->find_value("wait_for_backend")) != 0;
+  config.debug = number_or_zero(daemon->find_value("debug"));
   config.listener = *parse_listener(*daemon->find_value("listener"));
   const ConfNode& listener = section(section(root, "listeners"), to_string(config.listener));
   DUET_TRY(read_listener(listener, config));

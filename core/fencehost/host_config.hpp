@@ -45,9 +45,6 @@ struct HostConfig {
   std::vector<std::string> warnings;  ///< to be logged at start, one line each
 };
 
-/// 1 .. 65535, nothing around it.
-[[nodiscard]] std::optional<std::uint16_t> parse_port(std::string_view text);
-
 /// Error: Errc::invalid_config, naming section and value; Errc::refused for what a later version may do.
 [[nodiscard]] Result<HostConfig> read_host_config(const ConfNode& root);
 

@@ -2,9 +2,9 @@
 // HostService, first half: which datagram leads to a call back, and whose turn it is.
 #include <algorithm>
 
-#include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/invariant.hpp"
+#include "core/base/text.hpp"
 #include "core/fencehost/host_service.hpp"
 #include "core/xvm/tcp_request.hpp"
 

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/base/ascii.hpp"
+#include "core/base/text.hpp"
 #include "core/base/uuid.hpp"
 
 namespace duet::fencehost {

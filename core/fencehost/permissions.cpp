@@ -6,7 +6,7 @@
 #include <numeric>
 
 #include "core/base/escape.hpp"
-#include "core/base/same_word.hpp"
+#include "core/base/text.hpp"
 #include "core/fencehost/conf_tree.hpp"
 
 namespace duet::fencehost {

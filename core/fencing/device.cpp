@@ -7,7 +7,7 @@
 #include "core/base/digest.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/mutant.hpp"
-#include "core/base/same_word.hpp"
+#include "core/base/text.hpp"
 #include "core/fencing/device_parameters.hpp"
 #include "core/fencing/device_use.hpp"
 #include "core/model/fence_cover.hpp"

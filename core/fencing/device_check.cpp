@@ -7,11 +7,10 @@
 #include <string>
 #include <utility>
 
-#include "core/base/ascii.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/base/same_word.hpp"
+#include "core/base/text.hpp"
 #include "core/fencing/device_parameters.hpp"
 #include "core/fencing/device_use.hpp"
 #include "core/model/fence_cover.hpp"

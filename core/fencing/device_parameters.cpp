@@ -6,9 +6,8 @@
 #include <array>
 #include <string>
 
-#include "core/base/ascii.hpp"
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
+#include "core/base/text.hpp"
 
 namespace duet {
 

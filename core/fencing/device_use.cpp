@@ -6,7 +6,7 @@
 
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/base/same_word.hpp"
+#include "core/base/text.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/model/sbd_report.hpp"

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/base/ascii.hpp"
+#include "core/base/text.hpp"
 #include "core/base/uuid.hpp"
 
 namespace duet {
@@ -13,12 +13,6 @@ namespace {
 
 constexpr std::size_t targets_max = 1000;  // a hypervisor has fewer machines, and the text is at most 1 MiB
 constexpr std::string_view blanks = " \t\r";
-
-std::string_view trimmed(std::string_view text) {
-  const auto first = text.find_first_not_of(blanks);
-  if (first == std::string_view::npos) return {};
-  return text.substr(first, text.find_last_not_of(blanks) - first + 1);
-}
 
 /// "NAME UUID STATE"; the name is all that stands before the UUID.
 bool take_with_uuid(std::string_view line, ListedTarget& target) {
@@ -53,11 +47,9 @@ ListedTarget take(std::string_view line) {
 
 std::vector<ListedTarget> parse_target_list(std::string_view text) {
   std::vector<ListedTarget> targets;
-  while (!text.empty() && targets.size() < targets_max) {
-    const std::size_t end = std::min(text.find('\n'), text.size());
-    const std::string_view line = trimmed(text.substr(0, end));
-    text.remove_prefix(std::min(end + 1, text.size()));
-    if (line.empty()) continue;
+  for (const std::string_view written : split(text, '\n')) {
+    const std::string_view line = trimmed(written);
+    if (line.empty() || targets.size() == targets_max) continue;
     ListedTarget target = take(line);
     if (!target.name.empty()) targets.push_back(std::move(target));
   }

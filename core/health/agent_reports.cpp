@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "core/base/ascii.hpp"
 #include "core/base/format.hpp"
 #include "core/base/limits.hpp"
+#include "core/base/text.hpp"
 #include "core/model/agent_calls.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/model/known_agents.hpp"

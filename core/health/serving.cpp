@@ -6,7 +6,7 @@
 #include <set>
 
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
+#include "core/base/text.hpp"
 #include "core/health/agent_reports.hpp"
 #include "core/health/clones.hpp"
 #include "core/health/shared_ports.hpp"

@@ -6,7 +6,7 @@
 
 #include "core/base/duration_text.hpp"
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
+#include "core/base/text.hpp"
 #include "core/health/status_parts.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/fence_cover.hpp"

@@ -3,10 +3,9 @@
 #include "core/model/clone.hpp"
 
 #include <algorithm>
-#include <charconv>
 
-#include "core/base/ascii.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/model/outcome_text.hpp"
 
 namespace duet {
@@ -29,9 +28,7 @@ bool is_set(const std::string* text) {
 }
 
 std::uint32_t instance_count(const std::string* text, std::uint32_t otherwise) {
-  std::uint32_t count = otherwise;
-  if (text != nullptr) std::from_chars(text->data(), text->data() + text->size(), count);
-  return std::min(count, 2U);
+  return std::min(text == nullptr ? otherwise : leading_number<std::uint32_t>(*text).value_or(otherwise), 2U);
 }
 
 /// An empty list is a single space, because agents test for that value.

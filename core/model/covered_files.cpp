@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/base/split.hpp"
+#include "core/base/text.hpp"
 #include "core/model/known_agents.hpp"
 #include "core/model/readiness.hpp"
 

@@ -6,9 +6,8 @@
 
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
 #include "core/base/look_alikes.hpp"
-#include "core/base/same_word.hpp"
+#include "core/base/text.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/model/options.hpp"
 
@@ -16,26 +15,9 @@ namespace duet {
 
 namespace {
 
-std::vector<std::string_view> split(std::string_view text, std::string_view separators) {
-  std::vector<std::string_view> parts;
-  std::size_t begin = 0;
-  while (begin < text.size()) {
-    const std::size_t end = std::min(text.find_first_of(separators, begin), text.size());
-    if (end > begin) parts.push_back(text.substr(begin, end - begin));
-    begin = end + 1;
-  }
-  return parts;
-}
-
 const std::string* parameter(const FenceDevice& device, const char* name) {
   const auto it = device.parameters.find(name);
   return it == device.parameters.end() || it->second.empty() ? nullptr : &it->second;
-}
-
-std::string_view trimmed(std::string_view text) {
-  const auto first = text.find_first_not_of(" \t");
-  if (first == std::string_view::npos) return {};
-  return text.substr(first, text.find_last_not_of(" \t") - first + 1);
 }
 
 bool is_stopped(std::string_view role) {
@@ -72,7 +54,7 @@ std::string host_map_advice(std::string_view text) {
 Result<std::vector<HostMapEntry>> parse_host_map(std::string_view text) {
   std::vector<HostMapEntry> map;
   for (const std::string_view part : split(text, ";")) {
-    const std::string_view entry = trimmed(part);
+    const std::string_view entry = trimmed(part, " \t");
     if (entry.empty()) continue;
     const auto colon = entry.find(':');
     if (colon == std::string::npos || entry.find(':', colon + 1) != std::string::npos) {
@@ -83,9 +65,9 @@ Result<std::vector<HostMapEntry>> parse_host_map(std::string_view text) {
                                            escape_line(entry, 80)),
                   {}, host_map_advice(text));
     }
-    HostMapEntry parsed{std::string{trimmed(entry.substr(0, colon))}, {}};
+    HostMapEntry parsed{std::string{trimmed(entry.substr(0, colon), " \t")}, {}};
     for (const std::string_view plug : split(entry.substr(colon + 1), ",")) {
-      if (const std::string_view clean = trimmed(plug); !clean.empty()) parsed.plugs.emplace_back(clean);
+      if (const std::string_view clean = trimmed(plug, " \t"); !clean.empty()) parsed.plugs.emplace_back(clean);
     }
     if (parsed.node.empty() || parsed.plugs.empty()) {
       return fail(

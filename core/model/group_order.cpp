@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <set>
 
-#include "core/base/ascii.hpp"
+#include "core/base/text.hpp"
 #include "core/model/options.hpp"
 #include "core/model/without_effect.hpp"
 

@@ -6,7 +6,7 @@
 #include <array>
 #include <map>
 
-#include "core/base/split.hpp"
+#include "core/base/text.hpp"
 
 namespace duet {
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <array>
 
-#include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/text.hpp"
 #include "core/model/node_attributes.hpp"
 
 namespace duet {

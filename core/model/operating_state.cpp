@@ -6,8 +6,8 @@
 #include <array>
 #include <utility>
 
-#include "core/base/ascii.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/members.hpp"
 #include "core/model/options.hpp"

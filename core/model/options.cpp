@@ -3,11 +3,10 @@
 #include "core/model/options.hpp"
 
 #include <algorithm>
-#include <charconv>
 
-#include "core/base/ascii.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/limits.hpp"
+#include "core/base/text.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/text.hpp"
 

@@ -6,9 +6,9 @@
 #include <array>
 #include <utility>
 
-#include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/limits.hpp"
+#include "core/base/text.hpp"
 #include "core/model/meta_options.hpp"
 #include "core/model/options.hpp"
 #include "core/model/readiness.hpp"
@@ -280,7 +280,7 @@ std::string PublicText::argument(std::string_view typed, bool is_id) const {
     return std::string{is_public ? typed : hidden_text};
   }
   const std::string_view value = rest.substr(1);
-  const std::string_view bare = name.substr(std::min(name.find_first_not_of('-'), name.size()));
+  const std::string_view bare = trimmed_front(name, "-");
   if (is_public_setting(bare, value) || (is_name(bare) && is_trivial(value)) || value == "-") return std::string{typed};
   // Base64 ends like a name without a value, but has capitals.
   if (leading_run(value, "=") == value) return std::string{ascii_lower(name) == name ? typed : hidden_text};

@@ -7,9 +7,9 @@
 #include <charconv>
 #include <compare>
 
-#include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 
 namespace duet {
 

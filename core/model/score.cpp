@@ -3,28 +3,24 @@
 #include "core/model/score.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 
 namespace duet {
 
 Result<Score> Score::parse(std::string_view text) {
-  std::string upper{text};
-  std::transform(upper.begin(), upper.end(), upper.begin(),
-                 [](char c) { return c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c; });
-  if (upper == "INFINITY" || upper == "+INFINITY") return infinity();
-  if (upper == "-INFINITY") return minus_infinity();
+  if (same_word(text, "INFINITY") || same_word(text, "+INFINITY")) return infinity();
+  if (same_word(text, "-INFINITY")) return minus_infinity();
   std::string_view digits = text;
   if (digits.size() > 1 && digits.front() == '+' && digits[1] != '-') digits.remove_prefix(1);
-  std::int64_t number = 0;
-  const auto [end, ec] = std::from_chars(digits.data(), digits.data() + digits.size(), number);
-  if (ec != std::errc{} || end != digits.data() + digits.size()) {
+  const auto number = parse_number<std::int64_t>(digits);
+  if (!number) {
     return fail(Errc::invalid_argument, formatted("'{}' is not a score", escape_line(text, 80)), {},
                 "a whole number, INFINITY or -INFINITY");
   }
-  return Score{number};
+  return Score{*number};
 }
 
 std::string Score::text() const {

@@ -4,12 +4,11 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
-#include "core/base/ascii.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/known_agents.hpp"
 #include "core/model/options.hpp"
@@ -33,8 +32,9 @@ std::string_view cut_at(std::string_view& text, char separator) {
 
 template <class Number>
 bool read_between(std::string_view text, Number least, Number most, Number& into) {
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), into);
-  return error == std::errc{} && end == text.data() + text.size() && into >= least && into <= most;
+  const auto number = parse_between(text, least, most);
+  if (number) into = *number;
+  return number.has_value();
 }
 
 template <Duration ServiceCheck::*member, int least_ms>

@@ -3,9 +3,9 @@
 #include "core/model/temporary_stop.hpp"
 
 #include <array>
-#include <charconv>
 
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 
 namespace duet {
 
@@ -19,11 +19,7 @@ std::optional<StopOwner> parse_stop_owner(std::string_view text) {
     field = text.substr(0, colon);
     text.remove_prefix(colon + 1);
   }
-  const auto number = [](std::string_view digits) {
-    std::uint32_t value = 0;
-    const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), value);
-    return read.ptr == digits.data() + digits.size() ? value : 0;
-  };
+  const auto number = [](std::string_view digits) { return parse_number<std::uint32_t>(digits).value_or(0); };
   if (number(fields[0]) == 0 || number(fields[2]) == 0) return std::nullopt;
   return StopOwner{NodeId{number(fields[0])}, std::string{fields[1]}, number(fields[2]), std::string{text}};
 }

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string_view>
 
-#include "core/base/ascii.hpp"
+#include "core/base/text.hpp"
 #include "core/model/options.hpp"
 #include "core/model/state.hpp"
 

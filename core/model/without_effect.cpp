@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <array>
 
-#include "core/base/ascii.hpp"
 #include "core/base/duration_text.hpp"
+#include "core/base/text.hpp"
 #include "core/model/options.hpp"
 
 namespace duet {

@@ -6,7 +6,7 @@
 
 #include "core/base/concat.hpp"
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
+#include "core/base/text.hpp"
 #include "core/message/run_event.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/fence_cover.hpp"

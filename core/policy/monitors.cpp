@@ -3,10 +3,9 @@
 #include "core/policy/monitors.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <map>
 
-#include "core/base/ascii.hpp"
+#include "core/base/text.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/dlm.hpp"
 
@@ -16,9 +15,7 @@ namespace {
 
 std::uint32_t check_level(const Attributes& extra) {
   const auto it = extra.find("OCF_CHECK_LEVEL");
-  std::uint32_t level = 0;
-  if (it != extra.end()) std::from_chars(it->second.data(), it->second.data() + it->second.size(), level);
-  return level;
+  return it == extra.end() ? 0 : leading_number<std::uint32_t>(it->second).value_or(0);
 }
 
 bool is_recurring(const Operation& operation) {

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/base/format.hpp"
-#include "core/base/same_word.hpp"
+#include "core/base/text.hpp"
 
 namespace duet::sbd {
 

@@ -6,7 +6,7 @@
 #include <set>
 
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
+#include "core/base/text.hpp"
 #include "core/fencing/device.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/options.hpp"

@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <array>
 
-#include "core/base/ascii.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/model/options.hpp"
 #include "core/model/sbd_report.hpp"
 #include "core/sbd/margin.hpp"
@@ -133,9 +133,7 @@ Result<void> check_start_delay(std::string_view value, std::uint32_t msgwait_s, 
 /// The last assignment of a variable wins, so an earlier one that spans several lines need not be removed.
 std::string with_variables(std::string_view file, const Attributes& variables) {
   std::string text;
-  while (!file.empty()) {
-    const std::string_view line = file.substr(0, file.find('\n'));
-    file.remove_prefix(std::min(file.size(), line.size() + 1));
+  for (const std::string_view line : split_keeping_empty(file, '\n')) {
     const bool replaced = variables.contains(std::string{line.substr(0, line.find('='))}) && !line.ends_with('\\');
     if (!replaced) text += formatted("{}\n", line);
   }

@@ -3,8 +3,8 @@
 #include "core/sbd/settings.hpp"
 
 #include <algorithm>
-#include <charconv>
 
+#include "core/base/text.hpp"
 #include "core/model/sbd_report.hpp"
 
 namespace duet::sbd {
@@ -13,30 +13,17 @@ namespace {
 
 constexpr std::string_view options_with_value = "Cwdnp12345tIFSsr";
 
-std::string_view without_blanks(std::string_view text) {
-  text.remove_prefix(std::min(text.size(), text.find_first_not_of(" \t\r")));
-  return text.substr(0, text.find_last_not_of(" \t\r") + 1);
-}
-
 std::vector<std::string_view> parts_of(std::string_view text, std::string_view separators) {
   std::vector<std::string_view> parts;
-  while (!text.empty()) {
-    const std::size_t end = std::min(text.size(), text.find_first_of(separators));
-    if (const auto part = without_blanks(text.substr(0, end)); !part.empty()) parts.push_back(part);
-    text.remove_prefix(std::min(text.size(), end + 1));
+  for (const std::string_view padded : split(text, separators)) {
+    if (const auto part = trimmed(padded, " \t\r"); !part.empty()) parts.push_back(part);
   }
   return parts;
 }
 
-std::optional<std::uint16_t> leading_number(std::string_view text) {
-  std::uint16_t number = 0;
-  const auto parsed = std::from_chars(text.data(), text.data() + text.size(), number);
-  return parsed.ec == std::errc{} ? std::optional{number} : std::nullopt;
-}
-
 void take_option(char letter, std::string_view value, DaemonSettings& settings) {
   if (letter == 'd' && !std::ranges::contains(settings.disks, value)) settings.disks.emplace_back(value);
-  if (letter == 'I') settings.io_s = leading_number(value).value_or(UINT16_MAX);
+  if (letter == 'I') settings.io_s = leading_number<std::uint16_t>(value).value_or(UINT16_MAX);
   if (letter == 'Z') settings.fault = "it runs in debug mode (-Z), in which it does not reset the node";
   if (letter == 'T') settings.fault = "it does not set the watchdog's timeout (-T)";
 }
@@ -73,9 +60,9 @@ Attributes parse_variables(std::string_view file) {
   for (const std::string_view line : parts_of(joined, "\n")) {
     const std::size_t equals = line.find('=');
     if (line.starts_with('#') || line.starts_with(';') || equals == std::string_view::npos) continue;
-    std::string value{without_blanks(line.substr(equals + 1))};
+    std::string value{trimmed(line.substr(equals + 1), " \t\r")};
     std::erase_if(value, [](char c) { return c == '"' || c == '\''; });
-    variables[std::string{without_blanks(line.substr(0, equals))}] = value;
+    variables[std::string{trimmed(line.substr(0, equals), " \t\r")}] = value;
   }
   return variables;
 }
@@ -100,7 +87,7 @@ std::optional<Watcher> parse_watcher(std::string_view title) {
   title.remove_prefix(before_disk.size());
   const std::size_t end = title.find(before_slot);
   if (end == std::string_view::npos) return std::nullopt;
-  const auto slot = leading_number(title.substr(end + before_slot.size()));
+  const auto slot = leading_number<std::uint16_t>(title.substr(end + before_slot.size()));
   if (!slot) return std::nullopt;
   return Watcher{std::string{title.substr(0, end)}, *slot};
 }

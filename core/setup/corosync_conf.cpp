@@ -3,12 +3,12 @@
 #include "core/setup/corosync_conf.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/ip_address.hpp"
+#include "core/base/text.hpp"
 
 namespace duet::setup {
 
@@ -31,9 +31,7 @@ CorosyncNode node_of(const ConfEntry& section) {
     const std::string& value = entry.value;
     if (entry.name == "name") node.name = value;
     if (const auto link = link_of(entry.name)) node.addresses[*link] = value;
-    std::uint32_t id = 0;
-    const auto [end, code] = std::from_chars(value.data(), value.data() + value.size(), id);
-    if (entry.name == "nodeid" && code == std::errc{} && end == value.data() + value.size()) node.id = id;
+    if (const auto id = parse_number<std::uint32_t>(value); id && entry.name == "nodeid") node.id = *id;
   }
   node.named = !node.name.empty();
   if (!node.named && !node.addresses.empty()) node.name = node.addresses.begin()->second;

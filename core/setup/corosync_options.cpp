@@ -5,11 +5,11 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
+#include "core/base/text.hpp"
 #include "core/model/similar.hpp"
 
 namespace duet::setup {
@@ -105,32 +105,13 @@ constexpr std::array sections{
             "syslog_facility syslog_priority syslog_level to_file debug"},
 };
 
-std::vector<std::string_view> split_words(std::string_view text) {
-  std::vector<std::string_view> words;
-  while (!text.empty()) {
-    const std::size_t end = std::min(text.find(' '), text.size());
-    words.push_back(text.substr(0, end));
-    text.remove_prefix(std::min(end + 1, text.size()));
-  }
-  return words;
-}
-
-std::string joined(const std::vector<std::string_view>& words) {
-  std::string text;
-  for (const std::string_view entry : words) text += (text.empty() ? "" : ", ") + std::string{entry};
-  return text;
-}
-
 /// Empty: accepted. Else what is.
 std::string allowed_instead_of(const ConfOption& option, std::string_view value) {
   if (!option.words.empty()) {
-    const auto words = split_words(option.words);
-    return std::ranges::contains(words, value) ? "" : joined(words);
+    const auto words = split(option.words, ' ');
+    return std::ranges::contains(words, value) ? "" : join(words, ", ");
   }
-  std::uint32_t read = 0;
-  const auto [end, code] = std::from_chars(value.data(), value.data() + value.size(), read);
-  const bool whole = code == std::errc{} && end == value.data() + value.size();
-  if (whole && read >= option.min && read <= option.max) return {};
+  if (parse_between<std::uint32_t>(value, option.min, option.max)) return {};
   return option.max == any ? formatted("a whole number from {}", option.min)
                            : formatted("a whole number, {} to {}", option.min, option.max);
 }
@@ -140,7 +121,7 @@ std::vector<std::string_view> keys_of(std::string_view section) {
   const auto* const found =
       std::find_if(sections.begin(), sections.end(), [&](const Section& entry) { return entry.path == section; });
   if (found == sections.end()) return {};
-  std::vector<std::string_view> keys = split_words(found->keys);
+  std::vector<std::string_view> keys = split(found->keys, ' ');
   for (const ConfOption& option : known_options) {
     const std::string_view place = option.group == link     ? "totem.interface"
                                    : option.group == quorum ? "quorum"
@@ -189,7 +170,7 @@ Result<const ConfOption*> check_option(OptionGroup group, std::string_view name,
   }
   const std::string guess = did_you_mean(name, names);
   return fail(Errc::invalid_argument, formatted("'{}' is not an option of {}", escape_line(name, 64), to_string(group)),
-              guess.empty() ? "there are: " + joined(names) : "", guess);
+              guess.empty() ? "there are: " + join(names, ", ") : "", guess);
 }
 
 bool is_known_option(std::string_view section, std::string_view key) {

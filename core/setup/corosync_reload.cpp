@@ -3,9 +3,9 @@
 #include "core/setup/corosync_reload.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/setup/corosync_links.hpp"
 #include "core/setup/detection.hpp"
 
@@ -24,8 +24,7 @@ std::string text_or(const std::string* text, const std::string& fallback) {
 /// corosync reads 0 as "not set".
 std::uint32_t totem_number(const ConfEntry& conf, const std::string& name, std::uint32_t fallback) {
   const std::string text = text_or(find_option(conf, "totem." + name), "");
-  std::uint32_t number = 0;
-  std::from_chars(text.data(), text.data() + text.size(), number);
+  const std::uint32_t number = leading_number<std::uint32_t>(text).value_or(0);
   return number == 0 ? fallback : number;
 }
 

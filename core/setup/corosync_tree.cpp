@@ -6,22 +6,13 @@
 
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 
 namespace duet::setup {
 
 namespace {
 
 using Kind = ConfEntry::Kind;
-
-bool is_blank(char c) {
-  return c == ' ' || c == '\t';
-}
-
-std::string_view trimmed(std::string_view text) {
-  while (!text.empty() && is_blank(text.front())) text.remove_prefix(1);
-  while (!text.empty() && is_blank(text.back())) text.remove_suffix(1);
-  return text;
-}
 
 /// corosync also takes dots, slashes and colons. A dot would make another path of the name than its place in the tree:
 /// "totem.token" outside of the section totem. Nobody needs that, and a check could miss it.
@@ -68,7 +59,7 @@ class Reader {
     }
     if (!line.empty() && line.back() == '\r') line.remove_suffix(1);
     if (!is_text(line)) return error("it contains a control character");
-    return trimmed(line);
+    return trimmed(line, " \t");
   }
 
   Result<void> entry(std::string_view line, ConfEntry& into, const std::string& path) {
@@ -82,9 +73,10 @@ class Reader {
       return error(formatted("'{}' is neither 'name: value' nor 'name {{' nor '}}'", escape_line(line, 48)));
     }
     const bool opens = brace != std::string_view::npos;
-    std::string_view name = trimmed(line.substr(0, opens ? brace : colon));
-    if (opens && !name.empty() && name.back() == ':') name = trimmed(name.substr(0, name.size() - 1));  // "totem: {"
-    const std::string_view value = trimmed(line.substr((opens ? brace : colon) + 1));
+    std::string_view name = trimmed(line.substr(0, opens ? brace : colon), " \t");
+    if (opens && !name.empty() && name.back() == ':')
+      name = trimmed(name.substr(0, name.size() - 1), " \t");  // "totem: {"
+    const std::string_view value = trimmed(line.substr((opens ? brace : colon) + 1), " \t");
     if (!is_name(name)) {
       return error(formatted("'{}' is not a valid name: letters, digits, _ and - are allowed", escape_line(name, 48)));
     }
@@ -119,7 +111,8 @@ Result<void> write_entries(const ConfEntry& section, std::size_t depth, std::str
     const bool comment = entry.kind == Kind::comment;
     const bool good_name = comment ? entry.name.substr(0, 1) == "#" && is_text(entry.name) : is_name(entry.name);
     const bool good_value = is_text(entry.value) && entry.value.find('{') == std::string::npos;
-    if (!good_name || !good_value || trimmed(entry.value) != entry.value || trimmed(entry.name) != entry.name) {
+    if (!good_name || !good_value || trimmed(entry.value, " \t") != entry.value ||
+        trimmed(entry.name, " \t") != entry.name) {
       return fail(Errc::malformed,
                   formatted("'{}: {}' cannot be written into corosync.conf", escape_line(entry.name, 64),
                             escape_line(entry.value, 64)),
@@ -157,7 +150,7 @@ void visit_below(const ConfEntry& section, const std::string& path,
 }
 
 /// The path without its last name, and that name.
-std::pair<std::string_view, std::string_view> split(std::string_view path) {
+std::pair<std::string_view, std::string_view> split_path(std::string_view path) {
   const std::size_t dot = path.rfind('.');
   if (dot == std::string_view::npos) return {{}, path};
   return {path.substr(0, dot), path.substr(dot + 1)};
@@ -171,7 +164,7 @@ bool is_option(const ConfEntry& entry, std::string_view name) {
 template <class Entry>
 std::vector<Entry*> sections_at(Entry& root, std::string_view path) {
   if (path.empty()) return {&root};
-  const auto [above, name] = split(path);
+  const auto [above, name] = split_path(path);
   std::vector<Entry*> found;
   for (Entry* parent : sections_at(root, above)) {
     for (Entry& entry : parent->entries) {
@@ -184,7 +177,7 @@ std::vector<Entry*> sections_at(Entry& root, std::string_view path) {
 ConfEntry& first_section(ConfEntry& root, std::string_view path) {
   if (path.empty()) return root;
   if (const auto found = find_sections(root, path); !found.empty()) return *found.front();
-  const auto [above, name] = split(path);
+  const auto [above, name] = split_path(path);
   ConfEntry& parent = first_section(root, above);
   parent.entries.push_back(ConfEntry{.name = std::string{name}});
   return parent.entries.back();
@@ -211,7 +204,7 @@ void visit(const ConfEntry& root, const std::function<void(std::string_view, con
 }
 
 const std::string* find_option(const ConfEntry& root, std::string_view path) {
-  const auto [above, name] = split(path);
+  const auto [above, name] = split_path(path);
   const std::string* last = nullptr;
   for (const ConfEntry* section : find_sections(root, above)) {
     for (const ConfEntry& entry : section->entries) {
@@ -230,7 +223,7 @@ std::vector<ConfEntry*> find_sections(ConfEntry& root, std::string_view path) {
 }
 
 void set_option(ConfEntry& root, std::string_view path, std::string_view value) {
-  const auto [above, name] = split(path);
+  const auto [above, name] = split_path(path);
   ConfEntry* last = nullptr;
   for (ConfEntry* section : find_sections(root, above)) {
     for (ConfEntry& entry : section->entries) {
@@ -246,7 +239,7 @@ void set_option(ConfEntry& root, std::string_view path, std::string_view value) 
 }
 
 bool remove_option(ConfEntry& root, std::string_view path) {
-  const auto [above, name] = split(path);
+  const auto [above, name] = split_path(path);
   std::size_t removed = 0;
   for (ConfEntry* section : find_sections(root, above)) {
     removed += std::erase_if(section->entries,

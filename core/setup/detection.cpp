@@ -3,13 +3,13 @@
 #include "core/setup/detection.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
 #include <string>
 
 #include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
+#include "core/base/text.hpp"
 #include "core/setup/corosync_links.hpp"
 
 namespace duet::setup {
@@ -23,9 +23,8 @@ constexpr std::uint32_t shortest_ping_interval = 200;   // ms; knet does not che
 constexpr std::uint32_t link_change = 400;  // ms for knet's next link check, and for a new ring on the other link
 
 std::optional<std::uint32_t> number_in(const std::string* text) {
-  std::uint32_t value = 0;
-  if (text == nullptr || std::from_chars(text->data(), text->data() + text->size(), value).ec != std::errc{}) return {};
-  return value == 0 ? std::nullopt : std::optional{value};  // to corosync 0 means the default
+  const auto value = text == nullptr ? std::nullopt : leading_number<std::uint32_t>(*text);
+  return value == 0U ? std::nullopt : value;  // to corosync 0 means the default
 }
 
 std::optional<std::uint32_t> milliseconds_at(const ConfEntry& conf, std::string_view path) {

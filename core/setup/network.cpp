@@ -2,7 +2,7 @@
 // See network.hpp.
 #include "core/setup/network.hpp"
 
-#include <charconv>
+#include "core/base/text.hpp"
 
 namespace duet::setup {
 
@@ -12,11 +12,9 @@ std::optional<InterfaceAddress> parse_interface_address(std::string_view text) {
   if (!address) return std::nullopt;
   const unsigned bits = address->max_prefix();
   if (slash == std::string_view::npos) return InterfaceAddress{*address, bits};
-  const std::string_view length = text.substr(slash + 1);
-  unsigned prefix = 0;
-  const auto [end, code] = std::from_chars(length.data(), length.data() + length.size(), prefix);
-  if (code != std::errc{} || end != length.data() + length.size() || prefix > bits) return std::nullopt;
-  return InterfaceAddress{*address, prefix};
+  const auto prefix = parse_between(text.substr(slash + 1), 0U, bits);
+  if (!prefix) return std::nullopt;
+  return InterfaceAddress{*address, *prefix};
 }
 
 bool in_network(const net::IpAddress& address, const InterfaceAddress& network) {

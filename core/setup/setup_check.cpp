@@ -12,6 +12,7 @@
 #include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/limits.hpp"
+#include "core/base/text.hpp"
 #include "core/setup/corosync_links.hpp"
 #include "core/setup/detection.hpp"
 #include "core/setup/set_up_addresses.hpp"

@@ -15,6 +15,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/look_alikes.hpp"
+#include "core/base/text.hpp"
 
 namespace duet {
 
@@ -222,7 +223,7 @@ Result<XmlElement> read_xml(std::string_view text, XmlKind kind, const XmlQuotas
   handler.processingInstruction = keep_instruction;
   if (kind == XmlKind::prose) handler.characters = handler.ignorableWhitespace = keep_text;
   // A shell's here-document often begins with an empty line, which XML forbids before its declaration.
-  text.remove_prefix(std::min(text.find_first_not_of(" \t\r\n"), text.size()));
+  text = trimmed_front(text, " \t\r\n");
   TreeBuilder builder{.kind = kind, .text = text, .quotas = quotas};
   DUET_TRY(run_parser(text, counting, builder));
   DUET_TRY(run_parser(text, handler, builder));

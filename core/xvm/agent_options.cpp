@@ -3,11 +3,10 @@
 #include "core/xvm/agent_options.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 #include "core/base/concat.hpp"
 #include "core/base/escape.hpp"
-#include "core/base/same_word.hpp"
+#include "core/base/text.hpp"
 
 namespace duet::xvm {
 
@@ -76,11 +75,8 @@ std::optional<unsigned> c_number(std::string_view text, unsigned min, unsigned m
     base = 8;
     text.remove_prefix(1);
   }
-  unsigned value = 0;
-  const char* const end = text.data() + text.size();
-  const auto [stop, error] = std::from_chars(text.data(), end, value, base);
-  if (text.empty() || error != std::errc{} || stop != end || value < min || value > max) return std::nullopt;
-  return value;
+  const auto value = parse_number<unsigned>(text, base);
+  return value >= min && value <= max ? value : std::nullopt;
 }
 
 constexpr unsigned day = 86'400;

@@ -7,7 +7,7 @@
 #include "core/base/concat.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/invariant.hpp"
-#include "core/base/same_word.hpp"
+#include "core/base/text.hpp"
 #include "core/xvm/challenge.hpp"
 
 namespace duet::xvm {

@@ -6,8 +6,8 @@
 
 #include <algorithm>
 
-#include "core/base/ascii.hpp"
 #include "core/base/invariant.hpp"
+#include "core/base/text.hpp"
 #include "core/base/uuid.hpp"
 #include "core/base/wipe.hpp"
 

@@ -11,7 +11,7 @@
 #include <algorithm>
 #include <array>
 
-#include "core/base/same_word.hpp"
+#include "core/base/text.hpp"
 
 namespace duet::xvm {
 
@@ -121,13 +121,7 @@ ByteView Secret::memory() const {
 std::string Secret::fingerprint() const {
   // The label comes behind the key and has a length that no message has, so this is no digest of any message.
   const Block block = digest(HashType::sha256, as_bytes("duet key fingerprint"));
-  constexpr std::string_view digits = "0123456789abcdef";  // not by core/base/digest: the agent would load libcrypto
-  std::string text;
-  for (std::size_t i = 0; i < 4; ++i) {
-    text += digits[block[i] >> 4];
-    text += digits[block[i] & 0x0FU];
-  }
-  return text;
+  return to_hex(ByteView{block}.first(4));
 }
 
 std::optional<Secret> Secret::without_newline() const {

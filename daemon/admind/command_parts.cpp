@@ -5,7 +5,7 @@
 #include <array>
 
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
+#include "core/base/text.hpp"
 #include "core/setup/corosync_conf.hpp"
 #include "core/setup/corosync_format.hpp"
 #include "daemon/admind/commands.hpp"

@@ -7,7 +7,7 @@
 
 #include "core/base/digest.hpp"
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
+#include "core/base/text.hpp"
 #include "core/model/dlm.hpp"
 #include "core/setup/corosync_links.hpp"
 #include "core/setup/corosync_reload.hpp"

@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <limits>
 
-#include "core/base/same_word.hpp"
+#include "core/base/text.hpp"
 #include "core/setup/corosync_conf.hpp"
 #include "daemon/admind/lookup.hpp"
 #include "daemon/admind/patience.hpp"

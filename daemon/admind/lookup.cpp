@@ -10,7 +10,7 @@
 #include <memory>
 #include <sstream>
 
-#include "core/base/same_word.hpp"
+#include "core/base/text.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/loop/worker_pool.hpp"
 #include "platform/net/ip_address.hpp"

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "core/base/digest.hpp"
+#include "core/base/text.hpp"
 #include "platform/clock/random.hpp"
 
 namespace duet::admind {

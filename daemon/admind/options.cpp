@@ -5,9 +5,9 @@
 #include <getopt.h>
 
 #include <array>
-#include <charconv>
 #include <string_view>
 
+#include "core/base/text.hpp"
 #include "platform/net/ip_address.hpp"
 
 namespace duet::admind {
@@ -26,13 +26,9 @@ constexpr std::array<option, 10> known{{{"foreground", no_argument, nullptr, 'f'
                                         {"listen", required_argument, nullptr, Option::listen},
                                         {nullptr, 0, nullptr, 0}}};
 
-Result<std::uint16_t> parse_port(std::string_view text) {
-  std::uint16_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  if (error != std::errc{} || end != text.data() + text.size() || number == 0) {
-    return fail(Errc::invalid_argument, "--port " + std::string{text}, "a port is a number from 1 to 65535");
-  }
-  return number;
+Result<std::uint16_t> port_option(std::string_view text) {
+  if (const auto port = parse_port(text)) return *port;
+  return fail(Errc::invalid_argument, "--port " + std::string{text}, "a port is a number from 1 to 65535");
 }
 
 Result<void> take(Options& options, int found) {
@@ -59,7 +55,7 @@ Result<void> take(Options& options, int found) {
       options.exec_socket = optarg;
       break;
     case Option::port: {
-      options.listen.port = DUET_TRY(parse_port(optarg));
+      options.listen.port = DUET_TRY(port_option(optarg));
       break;
     }
     case Option::listen: {

@@ -6,6 +6,7 @@
 #include <thread>
 
 #include "core/base/digest.hpp"
+#include "core/base/text.hpp"
 #include "core/message/request_traits.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/clock/random.hpp"

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
+#include "core/base/text.hpp"
 #include "core/codec/ipc_codec.hpp"
 #include "core/health/serving.hpp"
 #include "core/model/finding_codes.hpp"

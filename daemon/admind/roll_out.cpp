@@ -7,6 +7,7 @@
 
 #include "core/base/format.hpp"
 #include "core/base/shell_word.hpp"
+#include "core/base/text.hpp"
 #include "daemon/admind/new_id.hpp"
 #include "daemon/admind/time_limits.hpp"
 #include "platform/tls/validity.hpp"

@@ -7,6 +7,7 @@
 
 #include "core/base/digest.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/setup/setup_check.hpp"
 #include "daemon/admind/commands.hpp"
 #include "daemon/admind/time_limits.hpp"

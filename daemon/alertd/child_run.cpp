@@ -14,6 +14,7 @@
 
 #include "core/base/duration_text.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 
 namespace duet::alertd {
 
@@ -24,7 +25,7 @@ constexpr int reads_per_turn = 16;  // enough to drain a full pipe; endless outp
 constexpr int kill_wait_ms = 200;   // a process in an uninterruptible sleep must not hold up the others
 
 std::string last_line_of(const std::string& output) {
-  const std::string text = output.substr(0, output.find_last_not_of(" \t\r\n") + 1);
+  const std::string text{trimmed_back(output)};
   return text.substr(text.rfind('\n') + 1);
 }
 

@@ -3,11 +3,11 @@
 // failed.
 #include "daemon/alertd/delivery.hpp"
 
-#include <charconv>
 #include <utility>
 
 #include "core/agentapi/kept_secrets.hpp"
 #include "core/base/escape.hpp"
+#include "core/base/text.hpp"
 #include "core/codec/alert_codec.hpp"
 #include "daemon/alertd/agent_environment.hpp"
 #include "daemon/alertd/child_run.hpp"
@@ -67,9 +67,8 @@ class RunnerCall {
 };
 
 Duration pause_asked_in(std::string_view output) {
-  std::uint32_t seconds = 0;
-  if (output.starts_with(webhook_pause)) std::from_chars(output.begin() + webhook_pause.size(), output.end(), seconds);
-  return std::chrono::seconds{seconds};
+  if (!output.starts_with(webhook_pause)) return {};
+  return std::chrono::seconds{leading_number<std::uint32_t>(output.substr(webhook_pause.size())).value_or(0)};
 }
 
 Attempt post_to_webhook(Loop& loop, const Settings& settings, const Outbox::Delivery& delivery, const Origin& origin,

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "core/base/ascii.hpp"
+#include "core/base/text.hpp"
 #include "core/message/alert.hpp"
 #include "daemon/alertd/saved_state.hpp"
 #include "platform/follow/cluster_follower.hpp"

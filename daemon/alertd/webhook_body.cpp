@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "core/base/text.hpp"
 #include "status/json_text.hpp"
 #include "status/time_text.hpp"
 
@@ -23,11 +24,9 @@ Payload slack_message(const std::string& text) {
 /// An Adaptive Card. Unlike a TextBlock, a TextRun has no Markdown.
 Payload teams_message(std::string_view text) {
   Payload lines = Payload::array();
-  while (!text.empty()) {
-    const std::string_view line = text.substr(0, text.find('\n'));
+  for (const std::string_view line : split_keeping_empty(text, '\n')) {
     const Payload run{{"type", "TextRun"}, {"text", line}};
     lines.push_back({{"type", "RichTextBlock"}, {"inlines", Payload::array({run})}});
-    text.remove_prefix(std::min(line.size() + 1, text.size()));
   }
   const Payload card{{"type", "AdaptiveCard"}, {"version", "1.2"}, {"body", lines}};
   const Payload attachment{

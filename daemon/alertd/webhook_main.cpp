@@ -17,6 +17,7 @@
 #include "core/agentapi/secrets.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/base/url_text.hpp"
 #include "daemon/alertd/webhook_call.hpp"
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
+#include "core/base/text.hpp"
 
 namespace duet {
 namespace {

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
+#include "core/base/text.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/model/service_check.hpp"
 #include "platform/log/log.hpp"

@@ -15,7 +15,7 @@
 #include <thread>
 #include <vector>
 
-#include "core/base/number_text.hpp"
+#include "core/base/text.hpp"
 #include "core/base/time.hpp"
 #include "platform/loop/unique_fd.hpp"
 #include "platform/units/direct_manager.hpp"

@@ -27,6 +27,7 @@
 #include <cstring>
 #include <ctime>
 
+#include "core/base/text.hpp"
 #include "daemon/execd/runs/run_protocol.hpp"
 #include "platform/process/trace_privacy.hpp"
 

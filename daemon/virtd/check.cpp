@@ -12,6 +12,7 @@
 #include <thread>
 
 #include "core/base/escape.hpp"
+#include "core/base/text.hpp"
 #include "daemon/virtd/files.hpp"
 #include "daemon/virtd/panic_check.hpp"
 #include "daemon/virtd/tcp_listener.hpp"
@@ -45,15 +46,15 @@ class Report {
   bool wrong_ = false;
 };
 
-std::string trimmed(const Result<std::string>& text) {
-  return text ? text->substr(0, text->find_last_not_of(" \n") + 1) : "";
+std::string line_or_empty(const Result<std::string>& text) {
+  return text ? std::string{trimmed_back(*text, " \n")} : "";
 }
 
 /// A bridge that watches who listens, and asks nobody, forgets its listeners after some minutes.
 void check_bridge(const std::string& interface, Report& report) {
   const std::string folder = "/sys/class/net/" + interface + "/bridge/";
-  const std::string snooping = trimmed(read_file(folder + "multicast_snooping"));
-  const std::string querier = trimmed(read_file(folder + "multicast_querier"));
+  const std::string snooping = line_or_empty(read_file(folder + "multicast_snooping"));
+  const std::string querier = line_or_empty(read_file(folder + "multicast_querier"));
   if (snooping == "1" && querier == "0") {
     report.warn(interface +
                 " has multicast snooping on but no querier: unless the network has another querier, fence requests "

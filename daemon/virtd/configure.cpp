@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/base/escape.hpp"
-#include "core/base/same_word.hpp"
+#include "core/base/text.hpp"
 #include "core/fencehost/host_config.hpp"
 
 namespace duet::virtd {
@@ -113,7 +113,7 @@ class Questions {
     for (;;) {
       const auto answer = text(label, value_or(node, "port", std::to_string(xvm::default_port)));
       if (!answer) return false;
-      const auto number = fencehost::parse_port(*answer);
+      const auto number = parse_port(*answer);
       if (!number) {
         dialogue_.print("Not a port (1 to 65535): " + escape_line(*answer, 64) + "\n");
         continue;

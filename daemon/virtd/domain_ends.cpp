@@ -2,7 +2,7 @@
 // See domain_ends.hpp.
 #include "daemon/virtd/domain_ends.hpp"
 
-#include "core/base/same_word.hpp"
+#include "core/base/text.hpp"
 
 namespace duet::virtd {
 

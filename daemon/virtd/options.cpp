@@ -4,8 +4,10 @@
 
 #include <getopt.h>
 
-#include <charconv>
+#include <limits>
 #include <string_view>
+
+#include "core/base/text.hpp"
 
 namespace duet::virtd {
 
@@ -51,10 +53,7 @@ enum Long : int {
 };
 
 std::optional<int> number(std::string_view text) {
-  int value = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (error != std::errc{} || end != text.data() + text.size() || value < 0) return std::nullopt;
-  return value;
+  return parse_between(text, 0, std::numeric_limits<int>::max());
 }
 
 bool take(int found, const char* value, SetUpWishes& wishes) {

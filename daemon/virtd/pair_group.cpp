@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/base/same_word.hpp"
+#include "core/base/text.hpp"
 
 namespace duet::virtd {
 

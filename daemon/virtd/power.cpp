@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "core/base/mutant.hpp"
-#include "core/base/same_word.hpp"
+#include "core/base/text.hpp"
 
 namespace duet::virtd {
 

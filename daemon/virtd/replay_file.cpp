@@ -15,6 +15,7 @@
 #include <cstring>
 
 #include "core/base/digest.hpp"
+#include "core/base/text.hpp"
 
 namespace duet::virtd {
 

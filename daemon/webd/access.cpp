@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/base/ascii.hpp"
+#include "core/base/text.hpp"
 #include "platform/http/listen.hpp"
 #include "platform/log/log.hpp"
 

@@ -14,9 +14,9 @@
 #include <map>
 #include <utility>
 
-#include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/model/options.hpp"
 #include "daemon/webd/built_in.hpp"
 #include "platform/clock/clock.hpp"

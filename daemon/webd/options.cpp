@@ -9,10 +9,10 @@
 #include <array>
 #include <set>
 
-#include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/shell_word.hpp"
+#include "core/base/text.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::web {

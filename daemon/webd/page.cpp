@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <map>
 
-#include "core/base/ascii.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "daemon/webd/built_in.hpp"
 #include "daemon/webd/page_history.hpp"
 #include "status/overview.hpp"

@@ -3,11 +3,11 @@
 #include "platform/http/listen.hpp"
 
 #include <cerrno>
-#include <charconv>
 #include <cstring>
 
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "platform/log/log.hpp"
 #include "platform/net/bound_socket.hpp"
 
@@ -25,12 +25,9 @@ Result<ListenAddress> ListenAddress::parse(std::string_view text, std::uint16_t 
   if (!address) return refuse("it does not begin with a numeric address");
   const std::string_view rest = end == std::string_view::npos ? "" : text.substr(bracketed ? end + 1 : end);
   if (rest.empty()) return ListenAddress{*address, default_port};
-  std::uint16_t port = 0;
-  const auto parsed = std::from_chars(rest.data() + 1, rest.data() + rest.size(), port);
-  if (rest.front() != ':' || parsed.ec != std::errc{} || parsed.ptr != rest.data() + rest.size() || port == 0) {
-    return refuse("the port is not a number from 1 to 65535");
-  }
-  return ListenAddress{*address, port};
+  const auto port = parse_port(rest.substr(1));
+  if (rest.front() != ':' || !port) return refuse("the port is not a number from 1 to 65535");
+  return ListenAddress{*address, *port};
 }
 
 std::string ListenAddress::to_string() const {

@@ -13,7 +13,7 @@
 #include <cstdio>
 #include <new>
 
-#include "core/base/ascii.hpp"
+#include "core/base/text.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/log/log.hpp"
 

@@ -9,11 +9,12 @@
 #include <unistd.h>
 
 #include <cerrno>
-#include <charconv>
 #include <cstdlib>
 #include <cstring>
 #include <optional>
 #include <vector>
+
+#include "core/base/text.hpp"
 
 namespace duet::ipc {
 
@@ -23,12 +24,7 @@ constexpr int first_passed = 3;  // sd_listen_fds(3): SD_LISTEN_FDS_START
 
 std::optional<int> environment_number(const char* name) {
   const char* text = std::getenv(name);
-  if (text == nullptr) return std::nullopt;
-  int number = 0;
-  const char* end = text + std::strlen(text);
-  const auto parsed = std::from_chars(text, end, number);
-  if (parsed.ec != std::errc{} || parsed.ptr != end) return std::nullopt;
-  return number;
+  return text == nullptr ? std::nullopt : parse_number<int>(text);
 }
 
 /// Names of the passed descriptors, in order; those without a name are empty.

@@ -13,6 +13,7 @@
 #include "core/base/digest.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/model/readiness.hpp"
 #include "platform/listed/list.hpp"
 #include "platform/process/durable_directory.hpp"

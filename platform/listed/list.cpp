@@ -14,6 +14,7 @@
 #include "core/base/digest.hpp"
 #include "core/base/format.hpp"
 #include "core/base/shell_word.hpp"
+#include "core/base/text.hpp"
 #include "core/model/readiness.hpp"
 #include "platform/listed/consent.hpp"
 #include "platform/loop/unique_fd.hpp"

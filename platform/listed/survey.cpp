@@ -11,6 +11,7 @@
 #include "core/base/digest.hpp"
 #include "core/base/format.hpp"
 #include "core/base/secret_text.hpp"
+#include "core/base/text.hpp"
 #include "platform/listed/list.hpp"
 
 namespace duet {

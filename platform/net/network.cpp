@@ -14,6 +14,8 @@
 #include <cstring>
 #include <map>
 
+#include "core/base/text.hpp"
+
 namespace duet::net {
 
 namespace {
@@ -65,13 +67,8 @@ void read_address_attribute(const NetlinkAttribute& attribute, AddressParts& par
 }  // namespace
 
 std::string to_string(const MacAddress& mac) {
-  constexpr std::string_view digits = "0123456789abcdef";
   std::string text;
-  for (const std::uint8_t byte : mac) {
-    if (!text.empty()) text += ':';
-    text += digits[byte >> 4];
-    text += digits[byte & 0xF];
-  }
+  for (const std::uint8_t& byte : mac) text += (text.empty() ? "" : ":") + to_hex({&byte, 1});
   return text;
 }
 

@@ -8,7 +8,7 @@
 #include <sstream>
 
 #include "core/base/ip_address.hpp"
-#include "core/base/same_word.hpp"
+#include "core/base/text.hpp"
 #include "core/setup/node_entries.hpp"
 #include "platform/net/network.hpp"
 #include "platform/process/read_file.hpp"

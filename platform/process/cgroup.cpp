@@ -9,12 +9,12 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <charconv>
 #include <csignal>
 #include <cstring>
 #include <memory>
 
 #include "core/base/mutant.hpp"
+#include "core/base/text.hpp"
 #include "platform/loop/unique_fd.hpp"
 #include "platform/process/read_file.hpp"
 #include "platform/process/session.hpp"
@@ -22,16 +22,6 @@
 namespace duet {
 
 namespace {
-
-std::vector<std::string_view> split(std::string_view text, char separator) {
-  std::vector<std::string_view> parts;
-  while (!text.empty()) {
-    const auto end = text.find(separator);
-    parts.push_back(text.substr(0, end));
-    text = end == std::string_view::npos ? std::string_view{} : text.substr(end + 1);
-  }
-  return parts;
-}
 
 struct Mount {
   std::string_view root;   ///< of the hierarchy, what is mounted here
@@ -43,7 +33,7 @@ struct Mount {
 std::vector<Mount> cgroup_mounts(std::string_view mountinfo) {
   std::vector<Mount> mounts;
   for (const std::string_view line : split(mountinfo, '\n')) {
-    const auto fields = split(line, ' ');
+    const auto fields = split_keeping_empty(line, ' ');
     const auto dash = std::find(fields.begin(), fields.end(), "-");
     if (fields.size() < 7 || fields.end() - dash < 4) continue;
     const bool unified = dash[1] == "cgroup2";
@@ -77,9 +67,8 @@ std::vector<pid_t> processes(const std::string& directory) {
   const auto text = read_file(directory + "/cgroup.procs");
   if (!text) return found;
   for (const std::string_view line : split(*text, '\n')) {
-    pid_t pid = 0;
     // 0 stands for a process of another namespace; 1 must never be hit.
-    if (std::from_chars(line.data(), line.data() + line.size(), pid).ec == std::errc{} && pid > 1) found.push_back(pid);
+    if (const auto pid = leading_number<pid_t>(line); pid > 1) found.push_back(*pid);
   }
   return found;
 }
@@ -110,8 +99,9 @@ std::vector<CgroupPlace> cgroup_places(std::string_view mountinfo, std::string_v
     const std::string_view hierarchy = line.substr(first + 1, second - first - 1);
     const std::string_view path = line.substr(second + 1);
     for (const Mount& mount : mounts) {
-      const bool same =
-          hierarchy.empty() ? mount.unified : !mount.unified && has_option(mount.options, split(hierarchy, ',')[0]);
+      const bool same = hierarchy.empty()
+                            ? mount.unified
+                            : !mount.unified && has_option(mount.options, split_keeping_empty(hierarchy, ',')[0]);
       const auto relative = same ? below(path, mount.root) : std::nullopt;
       if (!relative) continue;
       places.push_back({std::string{mount.point} + *relative, hierarchy.empty() ? "unified" : std::string{hierarchy}});

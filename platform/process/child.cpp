@@ -14,10 +14,10 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <charconv>
 #include <csignal>
 #include <cstring>
 
+#include "core/base/text.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet {
@@ -177,12 +177,9 @@ Result<std::uint64_t> start_time_of(pid_t pid) {
   // The name in parentheses may hold anything, also blanks and parentheses: count behind the last one.
   auto at = text->rfind(')');
   for (int field = 2; at != std::string::npos && field < 22; ++field) at = text->find(' ', at + 1);
-  std::uint64_t start = 0;
-  if (at == std::string::npos ||
-      std::from_chars(text->data() + at + 1, text->data() + text->size(), start).ec != std::errc{}) {
-    return fail(Errc::malformed, "/proc/" + std::to_string(pid) + "/stat");
-  }
-  return start;
+  const auto start = at == std::string::npos ? std::nullopt : leading_number<std::uint64_t>(text->substr(at + 1));
+  if (!start) return fail(Errc::malformed, "/proc/" + std::to_string(pid) + "/stat");
+  return *start;
 }
 
 Result<UniqueFd> memory_file(std::string_view content) {

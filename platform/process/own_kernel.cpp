@@ -10,6 +10,7 @@
 #include <cstring>
 
 #include "core/base/escape.hpp"
+#include "core/base/text.hpp"
 #include "platform/process/agent_file.hpp"
 #include "platform/process/read_file.hpp"
 #include "platform/process/run.hpp"
@@ -39,15 +40,12 @@ std::string ask_systemd() {
 
 /// systemd puts itself into /init.scope; every line says "number:controllers:path".
 bool at_the_top(const std::string& cgroups) {
-  std::size_t lines = 0;
-  for (std::size_t at = 0; at < cgroups.size(); ++lines) {
-    const std::size_t end = std::min(cgroups.find('\n', at), cgroups.size());
-    const std::string line = cgroups.substr(at, end - at);
-    const std::string path = line.substr(std::min(line.rfind(':'), line.size() - 1) + 1);
-    if (path != "/" && path != "/init.scope") return false;
-    at = end + 1;
-  }
-  return lines > 0;
+  const auto is_top = [](std::string_view line) {
+    const std::string_view path = line.substr(std::min(line.rfind(':'), line.size() - 1) + 1);
+    return path == "/" || path == "/init.scope";
+  };
+  const auto lines = split_keeping_empty(cgroups, '\n');
+  return !lines.empty() && std::ranges::all_of(lines, is_top);
 }
 
 bool names_container(const std::string& environment) {

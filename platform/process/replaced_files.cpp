@@ -3,10 +3,10 @@
 #include "platform/process/replaced_files.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <filesystem>
 #include <optional>
 
+#include "core/base/text.hpp"
 #include "platform/process/durable_directory.hpp"
 
 namespace duet {
@@ -20,10 +20,10 @@ std::optional<ReplacedFile> parse_replaced_name(const std::filesystem::path& pat
   const std::string successor = path.extension();
   const std::string number = path.stem().extension();
   if (successor.size() != successor_digits + 1 || number.empty()) return std::nullopt;
-  ReplacedFile file{path.stem().stem(), 0, successor.substr(1), path};
+  const auto serial = leading_number<decltype(ReplacedFile::number)>(number.substr(1));
+  if (!serial) return std::nullopt;
+  ReplacedFile file{path.stem().stem(), *serial, successor.substr(1), path};
   std::ranges::replace(file.name, '%', '/');
-  if (std::from_chars(number.data() + 1, number.data() + number.size(), file.number).ec != std::errc{})
-    return std::nullopt;
   return file;
 }
 

@@ -4,11 +4,11 @@
 
 #include <dirent.h>
 
-#include <charconv>
 #include <cstring>
 #include <memory>
 #include <string>
 
+#include "core/base/text.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet {
@@ -25,9 +25,7 @@ pid_t stat_field(pid_t pid, int wanted) {
   if (!text) return 0;
   auto at = text->rfind(')');
   for (int field = 2; at != std::string::npos && field < wanted; ++field) at = text->find(' ', at + 1);
-  pid_t number = 0;
-  if (at != std::string::npos) std::from_chars(text->data() + at + 1, text->data() + text->size(), number);
-  return number;
+  return at == std::string::npos ? 0 : leading_number<pid_t>(text->substr(at + 1)).value_or(0);
 }
 
 constexpr int parent_field = 4;
@@ -40,11 +38,8 @@ std::vector<pid_t> processes_of_session(pid_t session) {
   const std::unique_ptr<DIR, CloseDirectory> proc{opendir("/proc")};
   if (!proc || session <= 1) return found;
   while (const dirent* entry = readdir(proc.get())) {
-    pid_t pid = 0;
-    const char* const end = entry->d_name + std::strlen(entry->d_name);
-    const auto parsed = std::from_chars(entry->d_name, end, pid);
-    if (parsed.ec == std::errc{} && parsed.ptr == end && stat_field(pid, session_field) == session)
-      found.push_back(pid);
+    const auto pid = parse_number<pid_t>(entry->d_name);
+    if (pid && stat_field(*pid, session_field) == session) found.push_back(*pid);
   }
   return found;
 }

@@ -5,6 +5,7 @@
 #include "core/base/digest.hpp"
 #include "core/base/format.hpp"
 #include "core/base/limits.hpp"
+#include "core/base/text.hpp"
 #include "core/codec/ledger_codec.hpp"
 #include "platform/store/store_file.hpp"
 #include "platform/store/store_image.hpp"

@@ -16,6 +16,7 @@
 #include <cstring>
 
 #include "core/base/digest.hpp"
+#include "core/base/text.hpp"
 #include "platform/clock/random.hpp"
 #include "platform/loop/unique_fd.hpp"
 #include "platform/process/write_file.hpp"

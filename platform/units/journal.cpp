@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "core/agentapi/service_log.hpp"
+#include "core/base/text.hpp"
 
 namespace duet::units {
 
@@ -96,7 +97,7 @@ std::string complaints_of(const std::string& service, WallTime since) {
     const std::string priority = field(raw, "PRIORITY");
     if (priority.empty() || priority > "4") continue;  // one digit; 4 is a warning
     const std::string message = field(raw, "MESSAGE");
-    found.push_back(message.substr(std::min(message.find_first_not_of(' '), message.size())));
+    found.emplace_back(trimmed_front(message, " "));
     if (found.size() > told) found.pop_front();
   }
   std::string text;

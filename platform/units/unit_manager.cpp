@@ -11,6 +11,7 @@
 #include "core/base/bytes.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/limits.hpp"
+#include "core/base/text.hpp"
 #include "platform/units/bus_values.hpp"
 
 namespace duet::units {

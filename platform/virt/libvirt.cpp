@@ -16,7 +16,7 @@
 #include <optional>
 #include <system_error>
 
-#include "core/base/ascii.hpp"
+#include "core/base/text.hpp"
 #include "platform/virt/choice.hpp"
 #include "platform/virt/migration.hpp"
 #include "platform/virt/pause.hpp"

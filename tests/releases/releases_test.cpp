@@ -14,6 +14,7 @@
 #include "core/agentapi/kept_secrets.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/codec/event_codec.hpp"
 #include "core/codec/handover_codec.hpp"
 #include "core/node/node_core.hpp"

@@ -6,6 +6,7 @@
 
 #include "core/base/digest.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "tests/sim/requests.hpp"
 #include "tests/sim/world.hpp"
 

@@ -9,6 +9,7 @@
 
 #include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
+#include "core/base/text.hpp"
 #include "tests/sim/rng.hpp"
 #include "tests/sim/versions.hpp"
 

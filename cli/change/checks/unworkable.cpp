@@ -9,7 +9,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/format.hpp"
-#include "core/base/number_text.hpp"
+#include "core/base/text.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/members.hpp"
 

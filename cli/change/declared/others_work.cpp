@@ -6,7 +6,7 @@
 
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
+#include "core/base/text.hpp"
 #include "core/model/readiness.hpp"
 
 namespace duet::cli {

@@ -15,7 +15,7 @@
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/base/split.hpp"
+#include "core/base/text.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/ties.hpp"
 

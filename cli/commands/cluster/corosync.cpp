@@ -3,7 +3,6 @@
 // puts the result into force on both nodes, or on none.
 
 #include <array>
-#include <charconv>
 
 #include "cli/change/change.hpp"
 #include "cli/change/checks/device_trial.hpp"
@@ -16,6 +15,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/setup/corosync_links.hpp"
 #include "core/setup/detection.hpp"
 #include "core/setup/setup_check.hpp"
@@ -53,9 +53,7 @@ Outcome<LinkWords> parse_link(const std::vector<std::string>& words) {
 }
 
 Outcome<unsigned> link_number(const std::string& word) {
-  unsigned number = 0;
-  const auto parsed = std::from_chars(word.data(), word.data() + word.size(), number);
-  if (parsed.ec == std::errc{} && parsed.ptr == word.data() + word.size() && number < setup::links_max) return number;
+  if (const auto number = parse_number<unsigned>(word); number && *number < setup::links_max) return *number;
   return usage_failure(formatted("{} is not a link number", cited(word)), "0 to 7; duet cluster config shows them");
 }
 

@@ -9,6 +9,7 @@
 #include "cli/render/corosync_text.hpp"
 #include "cli/shell/files.hpp"
 #include "core/base/digest.hpp"
+#include "core/base/text.hpp"
 #include "core/setup/corosync_format.hpp"
 #include "core/setup/corosync_reload.hpp"
 

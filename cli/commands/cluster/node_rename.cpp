@@ -18,7 +18,7 @@
 #include "core/admin/node_names.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/format.hpp"
-#include "core/base/same_word.hpp"
+#include "core/base/text.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/sbd/judgement.hpp"
 #include "core/sbd/settings.hpp"

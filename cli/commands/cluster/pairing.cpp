@@ -4,7 +4,6 @@
 #include "cli/commands/cluster/pairing.hpp"
 
 #include <algorithm>
-#include <charconv>
 
 #include "cli/change/change.hpp"
 #include "cli/commands/cluster/administer.hpp"
@@ -18,6 +17,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 
 namespace duet::cli {
 
@@ -41,13 +41,11 @@ Outcome<void> take_address(HostAddress& host, const std::string& typed) {
     host.address = typed;
   }
   if (port.empty()) return {};
-  unsigned number = 0;
-  const char* end = port.data() + port.size();
-  const auto parsed = std::from_chars(port.data() + 1, end, number);
-  if (parsed.ec != std::errc{} || parsed.ptr != end || number == 0 || number > 65'535) {
+  const auto number = parse_port(port.substr(1));
+  if (!number) {
     return usage_failure(formatted("{} is not a port", cited(port.substr(1))), "1 to 65535; the default is 2224");
   }
-  host.port = static_cast<std::uint16_t>(number);
+  host.port = *number;
   return {};
 }
 

@@ -15,7 +15,7 @@
 #include "cli/shell/waiting.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
+#include "core/base/text.hpp"
 #include "core/doctor/doctor.hpp"
 #include "core/health/serving.hpp"
 #include "core/health/status_model.hpp"

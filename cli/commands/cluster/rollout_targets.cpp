@@ -10,7 +10,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
+#include "core/base/text.hpp"
 #include "core/model/readiness.hpp"
 #include "platform/listed/consent.hpp"
 

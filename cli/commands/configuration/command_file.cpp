@@ -17,6 +17,7 @@
 #include "core/admin/steps.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/codec/config_codec.hpp"
 #include "core/model/alerts.hpp"
 #include "core/model/options.hpp"

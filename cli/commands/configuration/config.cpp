@@ -18,7 +18,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
+#include "core/base/text.hpp"
 #include "status/time_text.hpp"
 
 namespace duet::cli {

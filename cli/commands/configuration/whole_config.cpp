@@ -26,7 +26,7 @@
 #include "core/admin/node_names.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
+#include "core/base/text.hpp"
 #include "core/model/members.hpp"
 
 namespace duet::cli {

@@ -6,7 +6,7 @@
 #include <set>
 
 #include "cli/words/words.hpp"
-#include "core/base/number_text.hpp"
+#include "core/base/text.hpp"
 
 namespace duet::cli {
 

@@ -22,6 +22,7 @@
 #include "core/agentapi/kept_secrets.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/setup/corosync_conf.hpp"
 #include "status/time_text.hpp"
 

@@ -15,6 +15,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/model/members.hpp"
 #include "status/events.hpp"
 #include "status/overview.hpp"

@@ -9,6 +9,7 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/xml/xpath.hpp"
 #include "status/status_json.hpp"
 

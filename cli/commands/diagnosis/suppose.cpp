@@ -8,7 +8,7 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
+#include "core/base/text.hpp"
 #include "core/model/stateless.hpp"
 #include "core/policy/favoured.hpp"
 #include "core/policy/forecast.hpp"

@@ -19,6 +19,7 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/fencing/off_time.hpp"
 #include "core/fencing/race.hpp"
 #include "status/time_text.hpp"

@@ -12,6 +12,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/sbd/judgement.hpp"
 #include "core/sbd/preparation.hpp"

@@ -20,6 +20,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/fencing/device.hpp"
 #include "core/message/cut_off.hpp"
 #include "core/model/fence_cover.hpp"

@@ -17,6 +17,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/model/virt_agent.hpp"
 #include "core/xvm/request.hpp"
 #include "status/json_text.hpp"

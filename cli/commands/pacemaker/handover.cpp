@@ -9,7 +9,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/format.hpp"
-#include "core/base/number_text.hpp"
+#include "core/base/text.hpp"
 #include "core/model/agent_calls.hpp"
 #include "core/model/node_attributes.hpp"
 #include "core/model/node_health.hpp"

@@ -11,6 +11,7 @@
 #include "cli/formats/cib/status.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/model/corosync_crypto.hpp"
 #include "core/model/node_attributes.hpp"
 #include "core/model/options.hpp"

@@ -7,9 +7,9 @@
 #include "cli/render/agent_json.hpp"
 #include "cli/render/simple_json.hpp"
 #include "cli/words/words.hpp"
-#include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 
 namespace duet::cli {
 
@@ -18,11 +18,8 @@ namespace {
 /// Foreign text: each line escaped, white space at both ends of lines removed.
 std::string paragraph(const std::string& text, const std::string& indent) {
   std::string out;
-  for (auto line : split(text, '\n')) {
-    const auto first = line.find_first_not_of(" \t\r");
-    if (first == std::string_view::npos) continue;
-    line = line.substr(first, line.find_last_not_of(" \t\r") - first + 1);
-    out += indent + escape_line(line) + "\n";
+  for (const auto line : split(text, '\n')) {
+    if (!trimmed(line).empty()) out += indent + escape_line(trimmed(line)) + "\n";
   }
   return out;
 }

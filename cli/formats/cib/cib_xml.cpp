@@ -13,7 +13,7 @@
 #include "core/base/digest.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
+#include "core/base/text.hpp"
 #include "core/model/alerts.hpp"
 #include "core/model/members.hpp"
 #include "core/model/rule.hpp"

@@ -7,6 +7,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/digest.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/model/options.hpp"
 
 namespace duet::cli {

@@ -10,6 +10,7 @@
 #include "cli/formats/cib/digests.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/text.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/text.hpp"
 #include "core/policy/failure.hpp"

@@ -9,6 +9,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/model/members.hpp"
 #include "core/model/operating_state.hpp"
 #include "core/model/rule.hpp"

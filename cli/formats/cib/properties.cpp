@@ -9,6 +9,7 @@
 #include "cli/words/old_properties.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/model/options.hpp"
 #include "core/model/without_effect.hpp"
 

@@ -5,10 +5,10 @@
 #include <algorithm>
 
 #include "cli/words/words.hpp"
-#include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/limits.hpp"
+#include "core/base/text.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/without_effect.hpp"
 

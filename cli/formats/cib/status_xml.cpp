@@ -7,9 +7,9 @@
 
 #include "cli/formats/cib/xml_writer.hpp"
 #include "core/agentapi/ocf_agent.hpp"
-#include "core/base/ascii.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/health/clones.hpp"
 #include "core/model/node_health.hpp"
 #include "core/model/options.hpp"

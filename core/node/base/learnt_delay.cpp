@@ -3,7 +3,6 @@
 #include "core/node/base/learnt_delay.hpp"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 #include <vector>
 
@@ -11,6 +10,7 @@
 #include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
+#include "core/base/text.hpp"
 #include "core/fencing/outlet_times.hpp"
 #include "core/fencing/race.hpp"
 
@@ -22,9 +22,7 @@ constexpr std::string_view off_time_prefix = "learnt-off-time-";
 constexpr std::string_view delay_prefix = "learnt-delay-";
 
 std::uint64_t number_in(std::string_view text, int base) {
-  std::uint64_t number = 0;
-  std::from_chars(text.data(), text.data() + text.size(), number, base);
-  return number;
+  return leading_number<std::uint64_t>(text, base).value_or(0);
 }
 
 Duration delay_from_times(const ClusterConfig& config, const OutletTimes& times) {

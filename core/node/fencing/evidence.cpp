@@ -4,9 +4,9 @@
 
 #include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
-#include "core/base/join.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
+#include "core/base/text.hpp"
 #include "core/model/outcome_text.hpp"
 
 namespace duet::node {

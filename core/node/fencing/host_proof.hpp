@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "core/base/mutant.hpp"
-#include "core/base/same_word.hpp"
+#include "core/base/text.hpp"
 #include "core/xvm/notice.hpp"
 
 namespace duet {

@@ -7,7 +7,7 @@
 #include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
-#include "core/base/same_word.hpp"
+#include "core/base/text.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/xvm/host_mark.hpp"
 

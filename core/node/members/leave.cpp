@@ -6,8 +6,8 @@
 
 #include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
-#include "core/base/join.hpp"
 #include "core/base/mutant.hpp"
+#include "core/base/text.hpp"
 #include "core/policy/leaving.hpp"
 #include "core/replica/membership.hpp"
 

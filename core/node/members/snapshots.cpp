@@ -7,6 +7,7 @@
 #include "core/base/digest.hpp"
 #include "core/base/format.hpp"
 #include "core/base/limits.hpp"
+#include "core/base/text.hpp"
 #include "core/codec/snapshot_codec.hpp"
 #include "core/node/members/join_report.hpp"
 

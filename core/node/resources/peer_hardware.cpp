@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
+#include "core/base/text.hpp"
 #include "core/fencing/device_use.hpp"
 
 namespace duet::node {

@@ -7,11 +7,10 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <charconv>
 #include <cstring>
 
-#include "core/base/ascii.hpp"
 #include "core/base/digest.hpp"
+#include "core/base/text.hpp"
 #include "core/base/uuid.hpp"
 #include "platform/process/child.hpp"
 #include "platform/process/read_file.hpp"
@@ -55,12 +54,9 @@ StartCounter::StartCounter(std::string file, BootId boot) : file_{std::move(file
 }
 
 std::uint32_t StartCounter::read() const {
-  std::uint32_t count = 0;
   const auto text = read_file(file_, 256);
-  if (text && text->starts_with(boot_.get() + ' ')) {
-    std::from_chars(text->data() + boot_.get().size() + 1, text->data() + text->size(), count);
-  }
-  return count;
+  if (!text || !text->starts_with(boot_.get() + ' ')) return 0;
+  return leading_number<std::uint32_t>(text->substr(boot_.get().size() + 1)).value_or(0);
 }
 
 /// In place, which needs no space. The end of this process cannot tear a write within one page.

@@ -9,6 +9,7 @@
 #include <system_error>
 
 #include "core/base/digest.hpp"
+#include "core/base/text.hpp"
 #include "core/base/wipe.hpp"
 #include "core/setup/corosync_conf.hpp"
 #include "core/setup/setup_check.hpp"

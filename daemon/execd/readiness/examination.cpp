@@ -10,6 +10,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/shell_word.hpp"
+#include "core/base/text.hpp"
 #include "core/model/dlm.hpp"
 #include "core/model/known_agents.hpp"
 #include "core/model/service_check.hpp"

@@ -9,7 +9,7 @@
 #include <sstream>
 
 #include "core/base/format.hpp"
-#include "core/base/split.hpp"
+#include "core/base/text.hpp"
 #include "core/model/readiness.hpp"
 
 namespace duet::execd {

@@ -7,7 +7,7 @@
 #include <set>
 #include <sstream>
 
-#include "core/base/split.hpp"
+#include "core/base/text.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::execd {

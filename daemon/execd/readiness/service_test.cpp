@@ -8,6 +8,7 @@
 #include <mutex>
 
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "daemon/execd/readiness/confinement.hpp"
 #include "platform/process/agent_file.hpp"
 #include "platform/process/run.hpp"
@@ -25,9 +26,7 @@ bool has_text(std::string_view line, std::string_view text) {
 /// Apache names the place of an error in one line, and the error in the next.
 std::vector<std::string> lines_of_output(Software software, std::string_view output) {
   std::vector<std::string> lines;
-  while (!output.empty()) {
-    const std::string_view line = output.substr(0, output.find('\n'));
-    output.remove_prefix(std::min(output.size(), line.size() + 1));
+  for (const std::string_view line : split_keeping_empty(output, '\n')) {
     if (software == Software::apache && !lines.empty() && lines.back().ends_with(':')) {
       lines.back() += formatted(" {}", line);
     } else if (!line.empty()) {

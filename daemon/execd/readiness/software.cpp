@@ -8,7 +8,7 @@
 #include <fstream>
 
 #include "core/base/format.hpp"
-#include "core/base/split.hpp"
+#include "core/base/text.hpp"
 #include "core/model/known_agents.hpp"
 #include "daemon/execd/readiness/unit_process.hpp"
 

@@ -8,8 +8,8 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
+#include "core/base/text.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::execd {
@@ -24,7 +24,7 @@ char take_character(std::string_view& text) {
 }
 
 void skip_characters(std::string_view& text, std::string_view skipped) {
-  text.remove_prefix(std::min(text.size(), text.find_first_not_of(skipped)));
+  text = trimmed_front(text, skipped);
 }
 
 bool begins_with_quote(std::string_view text) {
@@ -55,7 +55,7 @@ std::string take_variable_value(std::string_view& text) {
     if (next == '\\') next = take_character(text);
     if (next != '\n') rest += next;
   }
-  return value + rest.substr(0, rest.find_last_not_of(" \t\r") + 1);
+  return value.append(trimmed_back(rest, " \t\r"));
 }
 
 void read_variables(std::string_view text, Attributes& variables) {
@@ -87,18 +87,12 @@ void add_words_of_value(std::string_view text, std::vector<std::string>& words) 
 
 constexpr std::size_t account_entry_max = 64UL * 1024;
 
-std::optional<unsigned> numeric_account(const std::string& name) {
-  unsigned id = 0;
-  const auto read = std::from_chars(name.data(), name.data() + name.size(), id);
-  return read.ec == std::errc{} && read.ptr == name.data() + name.size() ? std::optional{id} : std::nullopt;
-}
-
 std::optional<gid_t> group_named(const std::string& name) {
   group entry{};
   group* found = nullptr;
   std::vector<char> texts(account_entry_max);
   getgrnam_r(name.c_str(), &entry, texts.data(), texts.size(), &found);
-  return found != nullptr ? std::optional{entry.gr_gid} : numeric_account(name);
+  return found != nullptr ? std::optional{entry.gr_gid} : parse_number<unsigned>(name);
 }
 
 /// The variables that systemd sets by itself, as in systemd.exec(5).
@@ -165,7 +159,7 @@ std::optional<Account> account_of(const units::UnitDescription& unit) {
   passwd entry{};
   passwd* found = nullptr;
   std::vector<char> texts(account_entry_max);
-  if (const auto id = numeric_account(unit.user.empty() ? "0" : unit.user)) {
+  if (const auto id = parse_number<unsigned>(unit.user.empty() ? "0" : unit.user)) {
     getpwuid_r(*id, &entry, texts.data(), texts.size(), &found);
   } else {
     getpwnam_r(unit.user.c_str(), &entry, texts.data(), texts.size(), &found);

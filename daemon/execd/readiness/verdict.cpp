@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/base/ascii.hpp"
+#include "core/base/text.hpp"
 #include "daemon/execd/readiness/confinement.hpp"
 #include "platform/net/network.hpp"
 

@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::execd {
@@ -15,12 +16,9 @@ namespace {
 
 /// Returns the rest of the first line that starts with `key`, without surrounding blanks and quotes, if there is one.
 std::optional<std::string> lvm_value(const std::string& output, std::string_view key) {
-  std::istringstream lines{output};
-  for (std::string line; std::getline(lines, line);) {
-    line.erase(0, line.find_first_not_of(" \t"));
-    if (!line.starts_with(key)) continue;
-    line.erase(0, line.find_first_not_of(" '\"", key.size()));
-    return line.substr(0, line.find_last_not_of(" '\"") + 1);
+  for (const std::string_view written : split(output, '\n')) {
+    const std::string_view line = trimmed_front(written, " \t");
+    if (line.starts_with(key)) return std::string{trimmed(line.substr(key.size()), " '\"")};
   }
   return std::nullopt;
 }

@@ -6,7 +6,7 @@
 
 #include "core/base/digest.hpp"
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
+#include "core/base/text.hpp"
 #include "daemon/execd/rollout/file_swap.hpp"
 #include "daemon/execd/rollout/file_targets.hpp"
 #include "platform/process/durable_directory.hpp"

@@ -11,7 +11,7 @@
 #include <sstream>
 
 #include "core/base/format.hpp"
-#include "core/base/split.hpp"
+#include "core/base/text.hpp"
 #include "daemon/execd/readiness/server_processes.hpp"
 #include "platform/process/read_file.hpp"
 

@@ -10,8 +10,8 @@
 
 #include "core/agentapi/agent_name.hpp"
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
 #include "core/base/shell_word.hpp"
+#include "core/base/text.hpp"
 #include "daemon/execd/readiness/examination.hpp"
 #include "daemon/execd/readiness/haproxy_binds.hpp"
 #include "daemon/execd/readiness/haproxy_files.hpp"

@@ -19,6 +19,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/limits.hpp"
+#include "core/base/text.hpp"
 #include "core/model/known_agents.hpp"
 #include "core/model/outcome_text.hpp"
 #include "core/model/virt_agent.hpp"
@@ -122,10 +123,8 @@ std::string last_line(std::string_view text) {
 /// The text without lines that begin with white space; all of it if there are no others.
 std::string without_lists(const std::string& text) {
   std::string rest;
-  for (std::size_t at = 0; at < text.size();) {
-    const auto end = std::min(text.find('\n', at), text.size());
-    if (text[at] != ' ' && text[at] != '\t' && end > at) rest += text.substr(at, end - at) + '\n';
-    at = end + 1;
+  for (const std::string_view line : split(text, '\n')) {
+    if (line.front() != ' ' && line.front() != '\t') rest.append(line) += '\n';
   }
   return rest.empty() ? text : rest;
 }

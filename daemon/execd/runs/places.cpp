@@ -8,12 +8,12 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <charconv>
 #include <csignal>
 #include <cstring>
 #include <filesystem>
 #include <sstream>
 
+#include "core/base/text.hpp"
 #include "daemon/execd/common/own_space.hpp"
 #include "daemon/execd/runs/run_protocol.hpp"
 #include "platform/clock/clock.hpp"
@@ -66,10 +66,8 @@ pid_t agent_session(const std::string& directory) {
 
 /// The part behind the last dash: boot-time nanoseconds at which the place was made.
 std::uint64_t made_at(const std::string& name) {
-  std::uint64_t time = 0;
   const auto dash = name.rfind('-');
-  if (dash != std::string::npos) std::from_chars(name.data() + dash + 1, name.data() + name.size(), time);
-  return time;
+  return dash == std::string::npos ? 0 : leading_number<std::uint64_t>(name.substr(dash + 1)).value_or(0);
 }
 
 }  // namespace

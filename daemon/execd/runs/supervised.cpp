@@ -8,11 +8,11 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <charconv>
 #include <csignal>
 #include <cstring>
 
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "daemon/execd/runs/agent_limits.hpp"
 #include "daemon/execd/runs/run_protocol.hpp"
 #include "platform/process/cgroup.hpp"
@@ -37,11 +37,9 @@ class WordReader {
     return found;
   }
   std::int64_t number() {
-    const std::string_view text = word();
-    std::int64_t value = 0;
-    const auto parsed = std::from_chars(text.data(), text.data() + text.size(), value);
-    if (parsed.ec != std::errc{} || parsed.ptr != text.data() + text.size()) ok_ = false;
-    return value;
+    const auto value = parse_number<std::int64_t>(word());
+    if (!value) ok_ = false;
+    return value.value_or(0);
   }
   [[nodiscard]] bool ended_well() const { return ok_ && rest_.empty(); }
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
+#include "core/base/text.hpp"
 #include "core/sbd/judgement.hpp"
 #include "daemon/execd/runs/agent_command.hpp"
 #include "platform/clock/clock.hpp"

@@ -7,9 +7,9 @@
 #include <set>
 
 #include "core/base/format.hpp"
-#include "core/base/join.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/shell_word.hpp"
+#include "core/base/text.hpp"
 #include "core/model/sbd_report.hpp"
 #include "core/sbd/preparation.hpp"
 #include "daemon/execd/sbd/sbd_process.hpp"

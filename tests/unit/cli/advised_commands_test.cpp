@@ -7,6 +7,7 @@
 #include "cli/commands/tables/table.hpp"
 #include "cli/grammar/parse.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/text.hpp"
 #include "platform/process/read_file.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"

@@ -9,6 +9,7 @@
 #include "cli/commands/topics.hpp"
 #include "cli/grammar/help.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/text.hpp"
 #include "core/model/option_tables.hpp"
 #include "core/model/options.hpp"
 #include "tests/catch.hpp"

@@ -8,6 +8,7 @@
 #include "cli/grammar/parse.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/codec/ipc_codec.hpp"
 #include "core/codec/setup_codec.hpp"
 #include "tests/catch.hpp"

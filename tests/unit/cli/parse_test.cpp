@@ -8,6 +8,7 @@
 #include "cli/commands/tables/table.hpp"
 #include "cli/grammar/help.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/text.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 

@@ -10,6 +10,7 @@
 
 #include "cli/commands/tables/table.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/text.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/furnished.hpp"
 #include "tests/unit/cli/plan_file.hpp"

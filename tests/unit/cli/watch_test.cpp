@@ -3,7 +3,7 @@
 #include <fstream>
 
 #include "cli/shell/screen.hpp"
-#include "core/base/join.hpp"
+#include "core/base/text.hpp"
 #include "platform/process/read_file.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"

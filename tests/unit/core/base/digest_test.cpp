@@ -4,6 +4,7 @@
 
 #include <set>
 
+#include "core/base/text.hpp"
 #include "tests/catch.hpp"
 
 using namespace duet;

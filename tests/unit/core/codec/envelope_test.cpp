@@ -3,6 +3,7 @@
 #include "core/codec/envelope.hpp"
 
 #include "core/base/digest.hpp"
+#include "core/base/text.hpp"
 #include "proto/config.pb.h"
 #include "tests/catch.hpp"
 #include "tests/unit/core/codec/exchange.hpp"

@@ -2,6 +2,7 @@
 // The records of the event file: what survives a torn or corrupt one, and what other versions read.
 #include "core/codec/event_codec.hpp"
 
+#include "core/base/text.hpp"
 #include "core/codec/ipc_wire.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/core/codec/fields.hpp"

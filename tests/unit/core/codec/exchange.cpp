@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include "core/base/digest.hpp"
+#include "core/base/text.hpp"
 
 namespace duet::test {
 

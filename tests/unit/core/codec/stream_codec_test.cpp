@@ -6,6 +6,7 @@
 #include <fstream>
 
 #include "core/base/crc32c.hpp"
+#include "core/base/text.hpp"
 #include "tests/unit/core/codec/exchange.hpp"
 #include "tests/unit/core/codec/samples.hpp"
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/base/digest.hpp"
+#include "core/base/text.hpp"
 #include "core/xvm/host_mark.hpp"
 
 namespace duet::test {

@@ -3,6 +3,7 @@
 #include "core/setup/setup_check.hpp"
 
 #include "core/base/digest.hpp"
+#include "core/base/text.hpp"
 #include "core/setup/corosync_guard.hpp"
 #include "core/setup/corosync_links.hpp"
 #include "core/setup/detection.hpp"

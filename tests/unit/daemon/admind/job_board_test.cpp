@@ -5,6 +5,7 @@
 #include <future>
 
 #include "core/base/digest.hpp"
+#include "core/base/text.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/daemon/admind/pair_of_nodes.hpp"
 

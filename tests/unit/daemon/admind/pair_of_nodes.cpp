@@ -7,6 +7,7 @@
 
 #include "core/agentapi/kept_secrets.hpp"
 #include "core/base/digest.hpp"
+#include "core/base/text.hpp"
 
 namespace duet::test {
 

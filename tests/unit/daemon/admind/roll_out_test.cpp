@@ -9,6 +9,7 @@
 #include <fstream>
 
 #include "core/base/digest.hpp"
+#include "core/base/text.hpp"
 #include "daemon/execd/rollout/file_steps.hpp"
 #include "platform/listed/consent.hpp"
 #include "platform/listed/survey.hpp"
