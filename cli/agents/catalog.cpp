@@ -19,6 +19,7 @@
 #include "core/model/known_agents.hpp"
 #include "core/model/stop_time.hpp"
 #include "platform/process/agent_file.hpp"
+#include "platform/process/listing.hpp"
 #include "platform/process/read_file.hpp"
 #include "platform/process/unit_files.hpp"
 #include "platform/process/unit_links.hpp"
@@ -30,14 +31,9 @@ namespace {
 namespace fs = std::filesystem;
 
 /// Names in a directory; empty if it cannot be read. Hidden files and files for inclusion are left out.
-std::vector<std::string> names_in(const std::string& directory) {
-  std::vector<std::string> names;
-  std::error_code error;
-  for (fs::directory_iterator it{directory, error}, end; !error && it != end; it.increment(error)) {
-    std::string name = it->path().filename().string();
-    if (!name.empty() && name.front() != '.') names.push_back(std::move(name));
-  }
-  std::sort(names.begin(), names.end());
+std::vector<std::string> visible_names_in(const std::string& directory) {
+  auto names = names_in(directory);
+  std::erase_if(names, [](const std::string& name) { return name.starts_with('.'); });
   return names;
 }
 
@@ -107,11 +103,11 @@ class DirectoryCatalog final : public AgentCatalog {
     std::set<AgentRef> found;
     add_ocf(found);
     for (const auto& directory : paths_.fence) {
-      for (const auto& name : names_in(directory)) {
+      for (const auto& name : visible_names_in(directory)) {
         if (is_fence_agent(name)) found.insert({"stonith", "", name});
       }
     }
-    for (const auto& name : names_in(paths_.init_d)) {
+    for (const auto& name : visible_names_in(paths_.init_d)) {
       if (name != "README" && is_program(paths_.init_d + "/" + name)) found.insert({"lsb", "", name});
     }
     for (const auto& directory : paths_.units) add_units(directory, found);
@@ -271,8 +267,8 @@ class DirectoryCatalog final : public AgentCatalog {
   }
 
   void add_ocf(std::set<AgentRef>& found) const {
-    for (const auto& provider : names_in(paths_.ocf)) {
-      for (const auto& name : names_in(paths_.ocf + "/" + provider)) {
+    for (const auto& provider : visible_names_in(paths_.ocf)) {
+      for (const auto& name : visible_names_in(paths_.ocf + "/" + provider)) {
         if (!is_program(paths_.ocf + "/" + provider + "/" + name)) continue;
         found.insert({"ocf", provider, name});
         if (provider == "duet")
@@ -284,7 +280,7 @@ class DirectoryCatalog final : public AgentCatalog {
 
   static void add_units(const std::string& directory, std::set<AgentRef>& found) {
     constexpr std::string_view suffix = ".service";
-    for (const auto& name : names_in(directory)) {
+    for (const auto& name : visible_names_in(directory)) {
       if (!name.ends_with(suffix) || name.find('@') != std::string::npos) continue;
       found.insert({"systemd", "", name.substr(0, name.size() - suffix.size())});
     }

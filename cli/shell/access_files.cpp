@@ -14,6 +14,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/setup/corosync_tree.hpp"
+#include "platform/process/listing.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::cli {
@@ -36,13 +37,12 @@ bool is_known(const std::string& name, bool group) {
 
 std::vector<AccessFile> access_files(const std::string& directory) {
   std::vector<AccessFile> files;
-  std::error_code error;
-  for (std::filesystem::directory_iterator it{directory, error}, end; !error && it != end; it.increment(error)) {
-    const auto text = read_file(it->path().string(), setup::conf_bytes_max);
+  for (const auto& entry : Listing{directory}) {
+    const auto text = read_file(entry.path().string(), setup::conf_bytes_max);
     const auto conf = setup::read_conf(text ? *text : "");
     if (!conf) continue;
     CorosyncAccess access{text_of(*conf, "uidgid.uid"), text_of(*conf, "uidgid.gid")};
-    if (!access.uid.empty() || !access.gid.empty()) files.push_back({it->path().string(), std::move(access)});
+    if (!access.uid.empty() || !access.gid.empty()) files.push_back({entry.path().string(), std::move(access)});
   }
   std::sort(files.begin(), files.end(), [](const auto& a, const auto& b) { return a.path < b.path; });
   return files;

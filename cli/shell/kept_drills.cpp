@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "platform/process/durable_directory.hpp"
+#include "platform/process/listing.hpp"
 
 namespace duet::cli {
 
@@ -14,15 +15,6 @@ namespace {
 constexpr const char* drills_folder = "drills";
 constexpr std::size_t most = 100;
 constexpr std::size_t longest = 1024UL * 1024;  // a drill has some dozen events
-
-/// Names begin with the time.
-std::vector<std::string> names_in(const std::string& path) {
-  std::vector<std::string> names;
-  std::error_code error;
-  for (const auto& entry : std::filesystem::directory_iterator{path, error}) names.push_back(entry.path().filename());
-  std::sort(names.begin(), names.end());
-  return names;
-}
 
 }  // namespace
 

@@ -6,6 +6,8 @@
 #include <filesystem>
 #include <vector>
 
+#include "platform/process/listing.hpp"
+
 namespace duet::virtd {
 
 namespace {
@@ -14,17 +16,6 @@ namespace fs = std::filesystem;
 
 constexpr const char* port_of_domain = "vnet";    // libvirt numbers them: vnet0, vnet1, ...
 constexpr const char* default_bridge = "virbr0";  // of libvirt's network `default`
-
-/// Names in a folder; none if it cannot be read.
-std::vector<std::string> names_in(const fs::path& folder) {
-  std::vector<std::string> names;
-  std::error_code error;
-  for (fs::directory_iterator entry{folder, error}, end; !error && entry != end; entry.increment(error)) {
-    names.push_back(entry->path().filename().string());
-  }
-  std::sort(names.begin(), names.end());
-  return names;
-}
 
 bool has_domains(const fs::path& bridge) {
   const auto ports = names_in(bridge / "brif");

@@ -18,6 +18,7 @@
 #include "core/model/readiness.hpp"
 #include "platform/listed/consent.hpp"
 #include "platform/loop/unique_fd.hpp"
+#include "platform/process/listing.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet {
@@ -141,11 +142,12 @@ class ListedTree {
       return bytes_ > listed_file_max ? too_large(path) : content;
     }
     std::set<std::string> names;
-    for (std::filesystem::directory_iterator entry{descriptor, error}, end; !error && entry != end;
-         entry.increment(error)) {
+    Listing entries{descriptor};
+    for (const auto& entry : entries) {
       if (++entries_ > entries_max || depth >= depth_max) return too_large(path);
-      names.insert(entry->path().filename());
+      names.insert(entry.path().filename());
     }
+    error = entries.error();
     if (error) return fail(Errc::backend, path.string() + ": " + error.message());
     std::string listing;
     for (const std::string& name : names) {

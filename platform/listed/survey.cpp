@@ -13,6 +13,7 @@
 #include "core/base/secret_text.hpp"
 #include "core/base/text.hpp"
 #include "platform/listed/list.hpp"
+#include "platform/process/listing.hpp"
 
 namespace duet {
 
@@ -74,12 +75,11 @@ class Surveyor {
 
   void add_entries(const std::string& name, const std::filesystem::path& directory, Level level) {
     std::set<std::string> entries;
-    std::error_code error;
-    for (std::filesystem::directory_iterator entry{directory, error}, end;
-         !error && entry != end && entries.size() <= FileSurvey::files_max; entry.increment(error)) {
-      const std::string base = entry->path().filename();
+    for (const auto& entry : Listing{directory}) {
+      if (entries.size() > FileSurvey::files_max) break;
+      const std::string base = entry.path().filename();
       std::error_code ignored;
-      if (!is_left_out(base) && !(base.starts_with('.') && entry->is_directory(ignored))) entries.insert(base);
+      if (!is_left_out(base) && !(base.starts_with('.') && entry.is_directory(ignored))) entries.insert(base);
     }
     for (const std::string& entry : entries) {
       std::string sendable = entry;

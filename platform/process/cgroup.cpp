@@ -2,7 +2,6 @@
 // See cgroup.hpp.
 #include "platform/process/cgroup.hpp"
 
-#include <dirent.h>
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -16,6 +15,7 @@
 #include "core/base/mutant.hpp"
 #include "core/base/text.hpp"
 #include "platform/loop/unique_fd.hpp"
+#include "platform/process/listing.hpp"
 #include "platform/process/read_file.hpp"
 #include "platform/process/session.hpp"
 
@@ -76,13 +76,8 @@ std::vector<pid_t> processes(const std::string& directory) {
 /// The cgroups right below one. An agent may make some: container engines do.
 std::vector<std::string> below_cgroup(const std::string& directory) {
   std::vector<std::string> found;
-  struct Close {
-    void operator()(DIR* open) const noexcept { closedir(open); }
-  };
-  const std::unique_ptr<DIR, Close> open{opendir(directory.c_str())};
-  if (!open) return found;
-  while (const dirent* entry = readdir(open.get())) {
-    if (entry->d_type == DT_DIR && entry->d_name[0] != '.') found.push_back(directory + '/' + entry->d_name);
+  for (const auto& entry : Listing{directory}) {
+    if (std::error_code gone; entry.is_directory(gone)) found.push_back(entry.path());
   }
   return found;
 }
@@ -182,14 +177,7 @@ bool CgroupTree::remove(const std::string& directory) {
 
 std::vector<std::string> CgroupTree::list() const {
   std::vector<std::string> names;
-  struct Close {
-    void operator()(DIR* open) const noexcept { closedir(open); }
-  };
-  const std::unique_ptr<DIR, Close> directory{opendir(root_.c_str())};
-  if (!directory) return names;
-  while (const dirent* entry = readdir(directory.get())) {
-    if (entry->d_type == DT_DIR && entry->d_name[0] != '.') names.emplace_back(entry->d_name);
-  }
+  for (const std::string& path : below_cgroup(root_)) names.push_back(path.substr(path.rfind('/') + 1));
   return names;
 }
 

@@ -6,15 +6,15 @@
 #include <fstream>
 
 #include "core/agentapi/ocf_call.hpp"
+#include "platform/process/listing.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet {
 
 DlmDaemon find_dlm_daemon(const std::string& root) {
   DlmDaemon found;
-  std::error_code missing;
-  const std::filesystem::directory_iterator first{root + "/sys/kernel/dlm", missing};
-  if (first != std::filesystem::directory_iterator{}) found.lockspace = first->path().filename();
+  if (const auto lockspaces = names_in(root + "/sys/kernel/dlm"); !lockspaces.empty())
+    found.lockspace = lockspaces.front();
   const std::string text = read_file(root + "/run/dlm_controld/dlm_controld.pid").value_or("");
   const std::string pid = text.substr(0, text.find_first_not_of("0123456789"));
   const std::string process = root + "/proc/" + pid;

@@ -11,6 +11,7 @@
 #include <set>
 #include <system_error>
 
+#include "platform/process/listing.hpp"
 #include "platform/process/unit_links.hpp"
 
 namespace duet {

@@ -8,6 +8,7 @@
 
 #include "core/base/text.hpp"
 #include "platform/process/durable_directory.hpp"
+#include "platform/process/listing.hpp"
 
 namespace duet {
 
@@ -32,10 +33,11 @@ std::optional<ReplacedFile> parse_replaced_name(const std::filesystem::path& pat
 Result<std::vector<ReplacedFile>> list_replaced_files(const std::string& base) {
   const std::string folder = base + '/' + replaced_folder;
   std::vector<ReplacedFile> files;
-  std::error_code error;
-  for (std::filesystem::directory_iterator entry{folder, error}, end; !error && entry != end; entry.increment(error)) {
-    if (auto file = parse_replaced_name(entry->path())) files.push_back(std::move(*file));
+  Listing listing{folder};
+  for (const auto& entry : listing) {
+    if (auto file = parse_replaced_name(entry.path())) files.push_back(std::move(*file));
   }
+  const std::error_code error = listing.error();
   if (error == std::errc::permission_denied)
     return fail(Errc::not_permitted, "only root can read the replaced files", "", "run the command as root");
   if (error && error != std::errc::no_such_file_or_directory)

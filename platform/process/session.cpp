@@ -2,22 +2,17 @@
 // See session.hpp.
 #include "platform/process/session.hpp"
 
-#include <dirent.h>
-
 #include <cstring>
 #include <memory>
 #include <string>
 
 #include "core/base/text.hpp"
+#include "platform/process/listing.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet {
 
 namespace {
-
-struct CloseDirectory {
-  void operator()(DIR* open) const noexcept { closedir(open); }
-};
 
 /// A number of /proc/PID/stat by its place in proc(5), from 3 on; 0 if it cannot be read.
 pid_t stat_field(pid_t pid, int wanted) {
@@ -35,10 +30,9 @@ constexpr int session_field = 6;
 
 std::vector<pid_t> processes_of_session(pid_t session) {
   std::vector<pid_t> found;
-  const std::unique_ptr<DIR, CloseDirectory> proc{opendir("/proc")};
-  if (!proc || session <= 1) return found;
-  while (const dirent* entry = readdir(proc.get())) {
-    const auto pid = parse_number<pid_t>(entry->d_name);
+  if (session <= 1) return found;
+  for (const auto& entry : Listing{"/proc"}) {
+    const auto pid = parse_number<pid_t>(entry.path().filename().native());
     if (pid && stat_field(*pid, session_field) == session) found.push_back(*pid);
   }
   return found;

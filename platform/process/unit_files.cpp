@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "platform/process/listing.hpp"
+
 namespace duet {
 
 namespace fs = std::filesystem;
@@ -25,13 +27,11 @@ bool unit_installed(const std::vector<std::string>& directories, const std::stri
 
 bool unit_enabled(const std::vector<std::string>& directories, const std::string& unit) {
   for (const std::string& directory : directories) {
-    std::error_code error;
-    for (fs::directory_iterator entry{directory, error}; !error && entry != fs::directory_iterator{};
-         entry.increment(error)) {
-      const std::string ending = entry->path().extension();
+    for (const auto& entry : Listing{directory}) {
+      const std::string ending = entry.path().extension();
       if (ending != ".wants" && ending != ".requires") continue;
       std::error_code missing;
-      if (fs::is_symlink(entry->path() / unit, missing)) return true;
+      if (fs::is_symlink(entry.path() / unit, missing)) return true;
     }
   }
   return false;

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <optional>
 
+#include "platform/process/listing.hpp"
+
 namespace duet {
 
 namespace {
@@ -26,15 +28,6 @@ std::optional<std::string> alias_target(const std::vector<std::string>& director
 }
 
 }  // namespace
-
-std::vector<std::filesystem::path> paths_in(const std::filesystem::path& directory) {
-  std::vector<std::filesystem::path> paths;
-  std::error_code error;
-  for (std::filesystem::directory_iterator it{directory, error}, end; !error && it != end; it.increment(error))
-    paths.push_back(it->path());
-  std::ranges::sort(paths);
-  return paths;
-}
 
 std::string own_unit_name(const std::vector<std::string>& directories, std::string unit) {
   for (int step = 0; step < alias_chain_max; ++step) {

@@ -8,9 +8,6 @@
 
 namespace duet {
 
-/// The entries of a directory, sorted. None if it cannot be read.
-[[nodiscard]] std::vector<std::filesystem::path> paths_in(const std::filesystem::path& directory);
-
 /// The unit for which an alias stands; `unit` itself if it is no alias. Only `directories` are read, because a linked
 /// unit file may be on the cluster's storage.
 [[nodiscard]] std::string own_unit_name(const std::vector<std::string>& directories, std::string unit);

@@ -9,6 +9,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/message/secret_use.hpp"
+#include "platform/process/listing.hpp"
 
 namespace duet::cli {
 
@@ -18,8 +19,7 @@ namespace {
 Outcome<std::string> secret_beside(const std::string& file, const std::string& reference) {
   if (file.empty() || file == "-") return std::string{};
   const auto folder = std::filesystem::path{file}.replace_filename("cluster");
-  std::error_code absent;
-  for (const auto& entry : std::filesystem::directory_iterator{folder, absent}) {
+  for (const auto& entry : Listing{folder}) {
     if (!entry.path().filename().string().starts_with("duet-secrets")) continue;
     auto saved = read_small_file(entry.path());
     if (!saved) return saved;

@@ -12,6 +12,7 @@
 #include "core/model/fence_cover.hpp"
 #include "core/model/finding_codes.hpp"
 #include "core/xvm/panic_advice.hpp"
+#include "platform/process/listing.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::cli {
@@ -24,9 +25,8 @@ std::filesystem::path panic_driver_directory(const std::string& sysfs) {
   if (std::filesystem::exists(sysfs + "/bus/acpi/devices/QEMU0001:00", error)) {
     return sysfs + "/bus/platform/drivers/pvpanic-mmio";
   }
-  std::filesystem::directory_iterator device{sysfs + "/bus/pci/devices", error};
-  for (; !error && device != std::filesystem::directory_iterator{}; device.increment(error)) {
-    const std::string alias = read_file((device->path() / "modalias").string()).value_or("");
+  for (const auto& device : Listing{sysfs + "/bus/pci/devices"}) {
+    const std::string alias = read_file((device.path() / "modalias").string()).value_or("");
     if (alias.starts_with("pci:v00001B36d00000011")) return sysfs + "/bus/pci/drivers/pvpanic-pci";
   }
   return {};

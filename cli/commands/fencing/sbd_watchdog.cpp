@@ -13,6 +13,7 @@
 #include "cli/render/simple_json.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
+#include "platform/process/listing.hpp"
 #include "platform/process/own_kernel.hpp"
 #include "platform/process/read_file.hpp"
 
@@ -26,8 +27,7 @@ constexpr const char* first_watchdog_alias = "/dev/watchdog";
 /// Maps each watchdog to its identity. Reads sysfs, because opening a watchdog arms it and some cannot be disarmed.
 std::map<std::string, std::string> find_watchdogs() {
   std::map<std::string, std::string> found;
-  std::error_code error;
-  for (const auto& entry : std::filesystem::directory_iterator{"/sys/class/watchdog", error}) {
+  for (const auto& entry : Listing{"/sys/class/watchdog"}) {
     found["/dev/" + entry.path().filename().string()] = read_file((entry.path() / "identity").string()).value_or("");
   }
   return found;

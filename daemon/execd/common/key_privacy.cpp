@@ -21,6 +21,7 @@
 #include "platform/log/log.hpp"
 #include "platform/loop/unique_fd.hpp"
 #include "platform/loop/worker_pool.hpp"
+#include "platform/process/listing.hpp"
 
 namespace duet::execd {
 
@@ -84,12 +85,11 @@ std::vector<std::string> close_key(const std::string& path) {
   const std::filesystem::path target = follows ? std::filesystem::canonical(key, error) : key;
   close_if_open(target, std::nullopt, lines);
   const auto digest = key_digest_of(open_key_file(target));
-  for (std::filesystem::directory_iterator file{key.parent_path(), error}, end; !error && file != end;
-       file.increment(error)) {
-    if (file->path() == key) continue;
+  for (const auto& file : Listing{key.parent_path()}) {
+    if (file.path() == key) continue;
     const bool is_version =
-        key.extension() == ".key" && file->path().filename().string().starts_with(key.filename().string());
-    if (is_version || digest) close_if_open(file->path(), is_version ? std::nullopt : digest, lines);
+        key.extension() == ".key" && file.path().filename().string().starts_with(key.filename().string());
+    if (is_version || digest) close_if_open(file.path(), is_version ? std::nullopt : digest, lines);
   }
   return lines;
 }

@@ -13,6 +13,7 @@
 #include "core/message/gated_units.hpp"
 #include "platform/log/log.hpp"
 #include "platform/process/cgroup.hpp"
+#include "platform/process/listing.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::execd {
@@ -28,8 +29,7 @@ std::vector<std::string> units_started_by(const RunAgent& order) {
 }  // namespace
 
 LastStarts::LastStarts(std::string directory) : directory_{std::move(directory)} {
-  std::error_code none;
-  for (const auto& entry : std::filesystem::directory_iterator{directory_, none}) {
+  for (const auto& entry : Listing{directory_}) {
     const auto text = read_file(entry.path().string());
     const auto line_end = text ? text->find('\n') : std::string::npos;
     if (line_end == std::string::npos) continue;

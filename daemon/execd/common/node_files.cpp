@@ -15,6 +15,7 @@
 #include "core/setup/setup_check.hpp"
 #include "daemon/execd/common/file_check.hpp"
 #include "daemon/execd/common/key_privacy.hpp"
+#include "platform/process/listing.hpp"
 
 namespace duet::execd {
 
@@ -59,10 +60,8 @@ bool is_missing(const Error& error) {
 
 /// Without any, there is nothing to keep that could take the place of an earlier copy.
 bool holds_files(const std::string& directory) {
-  std::error_code error;
-  for (std::filesystem::directory_iterator entry{directory, error}; entry != decltype(entry){};
-       entry.increment(error)) {
-    if (entry->path().filename() != "lost+found") return true;  // of a disk of its own
+  for (const auto& entry : Listing{directory}) {
+    if (entry.path().filename() != "lost+found") return true;  // of a disk of its own
   }
   return false;
 }

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "core/base/format.hpp"
+#include "platform/process/listing.hpp"
 // This header must come after sys/mount.h: the reverse order does not compile before glibc 2.36.
 #include <linux/mount.h>
 
@@ -56,11 +57,12 @@ Result<void> give_own_space(const std::string& directory) {
   if (own.st_dev != parent.st_dev) return {};
   std::vector<std::string> names;
   std::error_code error;
-  for (const auto& entry : std::filesystem::directory_iterator{directory, error}) {
+  Listing listing{directory};
+  for (const auto& entry : listing) {
     if (!entry.is_regular_file(error)) return fail(Errc::busy, directory + " is in use");
     names.push_back(entry.path().filename());
   }
-  if (error) return failed(error.value());
+  if (listing.error()) return failed(listing.error().value());
   const UniqueFd space = detached_tmpfs();
   if (!space) return failed(errno);
   for (const std::string& name : names) {

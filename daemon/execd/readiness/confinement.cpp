@@ -29,6 +29,7 @@
 #include "daemon/execd/readiness/storage.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/loop/start_thread.hpp"
+#include "platform/process/listing.hpp"
 
 namespace duet::execd {
 
@@ -122,8 +123,9 @@ bool copy_to_memory(const fs::path& directory, const PathSet& written) {
   if (!covered || mount("tmpfs", directory.c_str(), "tmpfs", MS_NOSUID | MS_NODEV, "size=64m") != 0) return false;
   std::size_t count = 0;
   std::error_code error;
-  for (fs::directory_iterator entry{original, error}, end; !error && entry != end; entry.increment(error)) {
-    const std::string name = entry->path().filename();
+  Listing listing{original};
+  for (const auto& entry : listing) {
+    const std::string name = entry.path().filename();
     const fs::path copy = directory / name;
     const bool is_written =
         name.ends_with(".log") || name.ends_with("_log") || name.ends_with(".pid") || written.contains(copy);
@@ -132,15 +134,15 @@ bool copy_to_memory(const fs::path& directory, const PathSet& written) {
       errno = EMLINK;
       return false;
     }
-    if (entry->is_symlink(error)) {
-      fs::copy_symlink(entry->path(), copy, error);
-    } else if (is_written && entry->is_regular_file(error)) {
-      if (mknod(copy.c_str(), S_IFREG, 0) != 0 || !copy_rights(entry->path(), copy)) return false;
-    } else if (!bind_path(entry->path(), copy)) {
+    if (entry.is_symlink(error)) {
+      fs::copy_symlink(entry.path(), copy, error);
+    } else if (is_written && entry.is_regular_file(error)) {
+      if (mknod(copy.c_str(), S_IFREG, 0) != 0 || !copy_rights(entry.path(), copy)) return false;
+    } else if (!bind_path(entry.path(), copy)) {
       return false;
     }
   }
-  return !error && copy_rights(original, directory);
+  return !listing.error() && copy_rights(original, directory);
 }
 
 /// Changes the calling thread for good, and what that starts.

@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include "core/base/text.hpp"
+#include "platform/process/listing.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::execd {
@@ -17,8 +18,8 @@ std::string content_of_configuration(const std::vector<std::string>& arguments) 
   for (const std::string& path : arguments) {
     std::set<std::filesystem::path> files;
     std::error_code error;
-    for (std::filesystem::directory_iterator entry{path, error}, end; !error && entry != end; entry.increment(error)) {
-      if (entry->path().extension() == ".cfg") files.insert(entry->path());
+    for (const auto& entry : Listing{path}) {
+      if (entry.path().extension() == ".cfg") files.insert(entry.path());
     }
     if (std::filesystem::is_regular_file(path, error)) files.insert(path);
     for (const std::filesystem::path& file : files) content += read_file(file).value_or("");

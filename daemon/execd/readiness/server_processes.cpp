@@ -18,6 +18,7 @@
 
 #include "core/base/format.hpp"
 #include "core/base/time.hpp"
+#include "platform/process/listing.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::execd {
@@ -56,12 +57,7 @@ TaskStatus status_of_task(const std::filesystem::path& task) {
 }
 
 std::vector<std::filesystem::path> threads_of_process(pid_t pid) {
-  std::vector<std::filesystem::path> threads;
-  std::error_code error;
-  for (std::filesystem::directory_iterator entry{process_directory(pid) / "task", error}, end; !error && entry != end;
-       entry.increment(error))
-    threads.push_back(entry->path());
-  return threads;
+  return paths_in(process_directory(pid) / "task");
 }
 
 /// A resolver polls too, but only one descriptor. A sleeping thread counts if the kernel hides its system call.
@@ -80,11 +76,9 @@ bool waits_for_events(const std::filesystem::path& thread) {
 }
 
 bool holds_one_of(pid_t pid, const std::set<std::uint32_t>& sockets) {
-  std::error_code error;
-  for (std::filesystem::directory_iterator entry{process_directory(pid) / "fd", error}, end; !error && entry != end;
-       entry.increment(error)) {
+  for (const auto& entry : Listing{process_directory(pid) / "fd"}) {
     std::error_code closed;
-    const std::string target = std::filesystem::read_symlink(entry->path(), closed);
+    const std::string target = std::filesystem::read_symlink(entry.path(), closed);
     if (std::ranges::any_of(sockets, [&](std::uint32_t one) { return target == formatted("socket:[{}]", one); }))
       return true;
   }
@@ -121,12 +115,10 @@ void drop_attending(std::vector<pid_t>& workers) {
 /// The inodes of all that the process has in its epoll sets. This costs time for each of its connections.
 std::set<std::uint64_t> polled_inodes(pid_t pid) {
   std::set<std::uint64_t> inodes;
-  std::error_code error;
-  for (std::filesystem::directory_iterator entry{process_directory(pid) / "fd", error}, end; !error && entry != end;
-       entry.increment(error)) {
+  for (const auto& entry : Listing{process_directory(pid) / "fd"}) {
     std::error_code closed;
-    if (std::filesystem::read_symlink(entry->path(), closed) != "anon_inode:[eventpoll]") continue;
-    std::ifstream info{process_directory(pid) / "fdinfo" / entry->path().filename()};
+    if (std::filesystem::read_symlink(entry.path(), closed) != "anon_inode:[eventpoll]") continue;
+    std::ifstream info{process_directory(pid) / "fdinfo" / entry.path().filename()};
     for (std::string line; std::getline(info, line);) {
       constexpr std::string_view label = " ino:";
       const std::size_t at = line.find(label);

@@ -8,6 +8,7 @@
 
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
+#include "platform/process/listing.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::execd {
@@ -75,10 +76,8 @@ class VolumeGroup {
 
   [[nodiscard]] std::string double_activation_fault() const {
     if (!subject_.runs_on_peer || !has_system_id()) return {};
-    std::error_code error;
-    for (std::filesystem::directory_iterator entry{machine_.root_directory + "/dev/mapper", error}, end;
-         !error && entry != end; entry.increment(error)) {
-      if (const std::string device = "/dev/mapper/" + entry->path().filename().string(); activates(device))
+    for (const auto& entry : Listing{machine_.root_directory + "/dev/mapper"}) {
+      if (const std::string device = "/dev/mapper/" + entry.path().filename().string(); activates(device))
         return formatted("{0} is active on both nodes; unmount it here, and run dmsetup remove {0}", device);
     }
     return {};

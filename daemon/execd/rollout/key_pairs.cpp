@@ -9,6 +9,7 @@
 #include <memory>
 
 #include "core/base/format.hpp"
+#include "platform/process/listing.hpp"
 
 namespace duet::execd {
 
@@ -76,11 +77,10 @@ PemFile& add_pem_file(PemFiles& all, const std::string& path) {
 }
 
 void add_pem_directory(PemFiles& all, const std::filesystem::path& directory) {
-  std::error_code error;
-  for (std::filesystem::directory_iterator entry{directory, error}, end;
-       !error && entry != end && all.size() < searched_files_max; entry.increment(error)) {
+  for (const auto& entry : Listing{directory}) {
+    if (all.size() >= searched_files_max) break;
     std::error_code ignored;
-    if (!entry->is_symlink(ignored) && entry->file_size(ignored) <= searched_size_max) add_pem_file(all, entry->path());
+    if (!entry.is_symlink(ignored) && entry.file_size(ignored) <= searched_size_max) add_pem_file(all, entry.path());
   }
 }
 

@@ -13,6 +13,7 @@
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
 #include "daemon/execd/readiness/server_processes.hpp"
+#include "platform/process/listing.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::execd {
@@ -51,9 +52,8 @@ bool has_mount_of(const std::filesystem::path& process, const std::filesystem::p
 std::string process_with_mount_of(const std::string& path, bool only_replaced) {
   // All processes are asked, because those of a container are not in the cgroup of the unit that starts it.
   std::set<std::pair<std::string, std::string>> views;
-  std::error_code error;
-  for (std::filesystem::directory_iterator entry{"/proc", error}, end; !error && entry != end; entry.increment(error)) {
-    const std::filesystem::path& process = entry->path();
+  for (const auto& entry : Listing{"/proc"}) {
+    const std::filesystem::path& process = entry.path();
     if (process.filename().native().find_first_not_of("0123456789") != std::string::npos) continue;
     std::error_code gone;  // mountinfo has only the mounts below the root of the process
     if (views

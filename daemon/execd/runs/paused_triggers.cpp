@@ -10,6 +10,7 @@
 
 #include "core/base/format.hpp"
 #include "platform/log/log.hpp"
+#include "platform/process/listing.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::execd {
@@ -33,10 +34,9 @@ bool PausedTriggers::contains(const std::string& trigger) const {
 
 void PausedTriggers::resume(units::UnitManager& units, const std::string& unit,
                             const std::function<void(const Result<void>&)>& done) const {
-  std::error_code error;
-  for (std::filesystem::directory_iterator file{directory_, error}, end; !error && file != end; file.increment(error)) {
-    if (read_file(file->path().string()) != unit) continue;
-    const std::string trigger = file->path().filename().string();
+  for (const auto& file : Listing{directory_}) {
+    if (read_file(file.path().string()) != unit) continue;
+    const std::string trigger = file.path().filename().string();
     const auto take_job = [self = *this, &units, unit, trigger, done](const Result<std::string>& job) {
       if (!job && job.error().code == Errc::try_again) return done(std::unexpected{job.error()});
       if (!job) log::write(log::Level::warning, formatted("cannot start {} again: {}", trigger, job.error().what));

@@ -19,6 +19,7 @@
 #include "platform/clock/clock.hpp"
 #include "platform/log/log.hpp"
 #include "platform/process/child.hpp"
+#include "platform/process/listing.hpp"
 #include "platform/process/read_file.hpp"
 #include "platform/process/session.hpp"
 
@@ -30,17 +31,9 @@ constexpr Duration kill_pause{5ms};
 constexpr Duration sweep_pause{60s};
 constexpr const char* bin_name = ".discarded";  ///< no place: entries() does not list it
 
-struct CloseDirectory {
-  void operator()(DIR* open) const noexcept { closedir(open); }
-};
-
 std::vector<std::string> entries(const std::string& directory) {
-  std::vector<std::string> names;
-  const std::unique_ptr<DIR, CloseDirectory> open{opendir(directory.c_str())};
-  if (!open) return names;
-  while (const dirent* entry = readdir(open.get())) {
-    if (entry->d_name[0] != '.') names.emplace_back(entry->d_name);
-  }
+  auto names = names_in(directory);
+  std::erase_if(names, [](const std::string& name) { return name.starts_with('.'); });
   return names;
 }
 

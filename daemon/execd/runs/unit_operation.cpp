@@ -27,6 +27,7 @@
 #include "daemon/execd/runs/agent_command.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/log/log.hpp"
+#include "platform/process/listing.hpp"
 #include "platform/process/read_file.hpp"
 #include "platform/process/unit_links.hpp"
 

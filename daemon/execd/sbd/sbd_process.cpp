@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include "core/base/format.hpp"
+#include "platform/process/listing.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::execd {
@@ -27,11 +28,9 @@ std::string process_title(const Settings& settings, std::uint32_t pid) {
 
 void find_open_watchdog(const Settings& settings, std::uint32_t pid, SbdProcess& process) {
   constexpr std::string_view plain = "/dev/watchdog";
-  std::error_code error;
-  std::filesystem::directory_iterator entry{formatted("{}/{}/fd", settings.proc_directory, pid), error};
-  for (; !error && entry != std::filesystem::directory_iterator{}; entry.increment(error)) {
+  for (const auto& entry : Listing{formatted("{}/{}/fd", settings.proc_directory, pid)}) {
     std::error_code closed;
-    const std::string target = std::filesystem::read_symlink(entry->path(), closed).string();
+    const std::string target = std::filesystem::read_symlink(entry.path(), closed).string();
     if (!target.starts_with(plain) || target.find_first_not_of("0123456789", plain.size()) != std::string::npos)
       continue;
     process.watchdog = target;
