@@ -185,7 +185,7 @@ void HostService::helper_said(Instant now, const PowerReply& reply) {
                         records.append_range(part.records);
                       },
                       [&](const Note& note) {
-                        say(note.level == NoteLevel::info ? Weight::info : Weight::warning,
+                        say(note.level == LogLevel::info ? LogLevel::info : LogLevel::warning,
                             escape_line(note.text, power_text_max));
                       },
                       [&](const Backend& backend) { backend_ = backend; },
@@ -197,7 +197,7 @@ void HostService::helper_said(Instant now, const PowerReply& reply) {
 void HostService::outcome(Instant now, const Outcome& outcome) {
   const auto whose = orders_.find(outcome.id);
   if (whose == orders_.end()) {
-    if (!outcome.text.empty()) say(Weight::warning, "late result: " + escape_line(outcome.text, power_text_max));
+    if (!outcome.text.empty()) say(LogLevel::warning, "late result: " + escape_line(outcome.text, power_text_max));
     return;
   }
   const CallId id = whose->second;
@@ -209,8 +209,8 @@ void HostService::outcome(Instant now, const Outcome& outcome) {
   orders_.erase(whose);
   call.order = 0;
   if (call.phase == Phase::overdue) {
-    say(Weight::warning, "late result: " + describe_for(call.request) + ": " + std::string{to_string(outcome.code)} +
-                             (outcome.text.empty() ? "" : ": " + escape_line(outcome.text, power_text_max)));
+    say(LogLevel::warning, "late result: " + describe_for(call.request) + ": " + std::string{to_string(outcome.code)} +
+                               (outcome.text.empty() ? "" : ": " + escape_line(outcome.text, power_text_max)));
     return release(now, id);
   }
   if (call.phase != Phase::lookup) return conclude(now, id, call, outcome);
@@ -221,7 +221,7 @@ void HostService::looked_up(Instant now, CallId id, Call& call, const Outcome& o
   const OutcomeCode before = std::exchange(call.looked_up, outcome).code;
   if (is_held(outcome) && !call.request.report_hold) {
     if (before != outcome.code)
-      say(Weight::notice, describe_for(call.request) + ": " + std::string{to_string(outcome.code)});
+      say(LogLevel::notice, describe_for(call.request) + ": " + std::string{to_string(outcome.code)});
     call.met_pause = call.met_pause || outcome.code == OutcomeCode::held_paused;
     call.phase = Phase::held;
     call.until = now + hold_poll;
@@ -243,16 +243,16 @@ void HostService::enter_lane(Instant now, CallId id, Call& call, LaneId lane) {
     case Lanes::Entry::granted:
       return demand_proof(now, id, call);
     case Lanes::Entry::waiting:
-      say(has_twin(id, call) ? Weight::debug : Weight::info,
+      say(has_twin(id, call) ? LogLevel::debug : LogLevel::info,
           describe_for(call.request) + " waits: another power action holds the lock");
       return;
     case Lanes::Entry::refused:
-      say(Weight::warning, describe_for(call.request) + " refused: too many power actions are waiting");
+      say(LogLevel::warning, describe_for(call.request) + " refused: too many power actions are waiting");
       return give_up(now, id, "was refused: too many power actions are waiting", true);
     case Lanes::Entry::closed:
-      say(Weight::warning, describe_for(call.request) +
-                               " refused: " + describe_for(calls_.at(*lanes_.holder_of(lane)).request) +
-                               " still hangs in the hypervisor");
+      say(LogLevel::warning, describe_for(call.request) +
+                                 " refused: " + describe_for(calls_.at(*lanes_.holder_of(lane)).request) +
+                                 " still hangs in the hypervisor");
       return give_up(now, id, "was refused: the power action that holds the lock hangs in the hypervisor", true);
   }
 }
@@ -262,13 +262,13 @@ void HostService::conclude(Instant now, CallId id, Call& call, const Outcome& ou
   const std::string line = describe_for(call.request) + ": " + std::string{to_string(outcome.code)} +
                            (outcome.text.empty() ? "" : ": " + escape_line(outcome.text, power_text_max));
   if (is_held(outcome)) {
-    say(Weight::notice, line);
+    say(LogLevel::notice, line);
   } else if (power) {
-    say(outcome.code == OutcomeCode::done ? Weight::notice : Weight::warning, line);
+    say(outcome.code == OutcomeCode::done ? LogLevel::notice : LogLevel::warning, line);
     ++(outcome.code == OutcomeCode::done ? counters_.power_done : counters_.power_failed);
   } else {
     ++counters_.queries;
-    say(outcome.code == OutcomeCode::done ? Weight::debug : Weight::info, line);
+    say(outcome.code == OutcomeCode::done ? LogLevel::debug : LogLevel::info, line);
   }
   switch (outcome.code) {
     case OutcomeCode::done:
@@ -316,7 +316,7 @@ void HostService::give_up(Instant now, CallId id, std::string_view why, bool han
   const Call& call = calls_.at(id);
   const std::string text = describe_for(call.request) + " not served: " + call.request.callback.to_string() + " port " +
                            std::to_string(call.request.port) + " " + std::string{why};
-  has_twin(id, call) ? say(Weight::debug, text) : say_seldom(now, "call", text);
+  has_twin(id, call) ? say(LogLevel::debug, text) : say_seldom(now, "call", text);
   if (hang_up) commands_.emplace_back(HangUp{id});
   release(now, id);
 }
@@ -356,7 +356,7 @@ void HostService::ended(Instant now, CallId id, std::string_view why) {
   if (call.phase == Phase::acting && power && lanes_.holds(id) && call.order != 0) {
     // The order is with the helper, which holds the connection too and looks at it; the lane stays taken until it says
     // how that ended.
-    say(Weight::info,
+    say(LogLevel::info,
         describe_for(call.request) + ": the requester closed the connection while the hypervisor call was in progress");
     return;
   }
@@ -385,12 +385,13 @@ void HostService::lane_expired(Instant now, const Lanes::Expired& expired) {
   call.phase = Phase::overdue;
   if (call.off_verified) {
     ++counters_.power_done;
-    say(Weight::warning, describe_for(call.request) + ": off, verified; THE START STILL HANGS AFTER 20 s");
+    say(LogLevel::warning, describe_for(call.request) + ": off, verified; THE START STILL HANGS AFTER 20 s");
   } else {
     ++counters_.power_failed;
-    say(Weight::warning, describe_for(call.request) +
-                             ": failed: the hypervisor did not complete it in 20 s. Until it does, power actions that "
-                             "need the same lock are refused");
+    say(LogLevel::warning,
+        describe_for(call.request) +
+            ": failed: the hypervisor did not complete it in 20 s. Until it does, power actions that "
+            "need the same lock are refused");
   }
   commands_.emplace_back(
       AnswerTo{expired.holder, one_byte(call.off_verified ? xvm::Answer::success : xvm::Answer::failure)});
@@ -449,7 +450,7 @@ std::optional<Instant> HostService::next_wakeup() const {
   return first;
 }
 
-void HostService::say(Weight weight, std::string text) {
+void HostService::say(LogLevel weight, std::string text) {
   commands_.emplace_back(Say{weight, std::move(text)});
 }
 
@@ -461,7 +462,8 @@ void HostService::say_seldom(Instant now, const char* reason, const std::string&
     return;
   }
   const std::uint64_t left_out = std::exchange(silence.left_out, 0);
-  say(Weight::warning, left_out == 0 ? text : text + " (" + std::to_string(left_out) + " similar messages suppressed)");
+  say(LogLevel::warning,
+      left_out == 0 ? text : text + " (" + std::to_string(left_out) + " similar messages suppressed)");
   silence.until = now + 1s;
 }
 

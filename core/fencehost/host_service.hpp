@@ -29,6 +29,7 @@
 #include <variant>
 #include <vector>
 
+#include "core/base/log_level.hpp"
 #include "core/base/time.hpp"
 #include "core/fencehost/callback.hpp"
 #include "core/fencehost/lanes.hpp"
@@ -92,9 +93,8 @@ struct TellRunning {
   LaneId lane = common_lane;
   bool cut_off = false;
 };
-enum class Weight : std::uint8_t { debug, info, notice, warning };
 struct Say {
-  Weight weight = Weight::info;
+  LogLevel weight = LogLevel::info;
   std::string text;  ///< one line; foreign parts are escaped
 };
 using HostCommand = std::variant<ConnectTo, SendTo, AnswerTo, HangUp, AskHelper, Persist, TellRunning, Say>;
@@ -254,7 +254,7 @@ class HostService {
   /// For the log: "off of 'vm1'", and with whom it is for.
   [[nodiscard]] static std::string describe(const xvm::Request& request);
   [[nodiscard]] static std::string describe_for(const xvm::Request& request);
-  void say(Weight weight, std::string text);
+  void say(LogLevel weight, std::string text);
   void say_seldom(Instant now, const char* reason, const std::string& text);
 
   HostRules rules_;

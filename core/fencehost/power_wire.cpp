@@ -237,7 +237,7 @@ Result<PowerReply> decode_power_reply(ByteView bytes) {
       break;
     case note_kind: {
       Note note;
-      note.level = in.one_of(NoteLevel::info, NoteLevel::error);
+      note.level = in.one_of(LogLevel::info, LogLevel::error);
       note.text = in.text(power_text_max);
       reply = std::move(note);
       break;

@@ -12,6 +12,7 @@
 
 #include "core/base/bytes.hpp"
 #include "core/base/ip_address.hpp"
+#include "core/base/log_level.hpp"
 #include "core/base/result.hpp"
 #include "core/base/time.hpp"
 #include "core/xvm/host_list.hpp"
@@ -78,9 +79,8 @@ struct ListPart {
   friend bool operator==(const ListPart&, const ListPart&) = default;
 };  ///< an Outcome ends the list
 
-enum class NoteLevel : std::uint8_t { info = 1, warning, error };
 struct Note {  ///< a line for the log: only the parser has one
-  NoteLevel level = NoteLevel::info;
+  LogLevel level = LogLevel::info;
   std::string text;
   friend bool operator==(const Note&, const Note&) = default;
 };

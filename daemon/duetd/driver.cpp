@@ -51,22 +51,6 @@ LeaveReason reason_of(corosync::Departure departure) {
   return LeaveReason::process_down;
 }
 
-log::Level level_of(LogLine::Level level) {
-  switch (level) {
-    case LogLine::Level::debug:
-      return log::Level::debug;
-    case LogLine::Level::info:
-      return log::Level::info;
-    case LogLine::Level::notice:
-      return log::Level::notice;
-    case LogLine::Level::warning:
-      return log::Level::warning;
-    case LogLine::Level::error:
-      return log::Level::error;
-  }
-  return log::Level::error;
-}
-
 void log_event_file(const std::string& problem) {
   if (problem.empty()) return log::write(log::Level::notice, "the event history is being stored again");
   log::write(log::Level::warning, "the event history on disk is incomplete: " + problem);
@@ -125,10 +109,9 @@ struct Driver::Performer {
   }
   void operator()(const LogLine& command) const {
     const std::string& text = command.text;
-    if (command.quote_length == 0) return log::write(level_of(command.level), text);
+    if (command.quote_length == 0) return log::write(command.level, text);
     const std::size_t own = text.size() - command.quote_length;
-    log::write_quoting(level_of(command.level),
-                       {text.substr(0, own) + driver.public_text().sentence(text.substr(own)), text});
+    log::write_quoting(command.level, {text.substr(0, own) + driver.public_text().sentence(text.substr(own)), text});
   }
   void operator()(const Trace&) const {}  // the tracer has it
   void operator()(const Stopped& command) const {

@@ -91,7 +91,7 @@ void wait_for_end(pid_t watcher, int socket) {
   do {
     if (poll(&parser, 1, look_milliseconds) > 0) _exit(0);
   } while (getppid() == watcher);
-  const fencehost::Note note{fencehost::NoteLevel::warning,
+  const fencehost::Note note{LogLevel::warning,
                              "the supervisor of the libvirt event listener died; its standby process takes over"};
   static_cast<void>(send_packet(socket, fencehost::encode(fencehost::PowerReply{note}), -1, true));
 }

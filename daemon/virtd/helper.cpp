@@ -27,7 +27,6 @@ namespace duet::virtd {
 
 using fencehost::Backend;
 using fencehost::Note;
-using fencehost::NoteLevel;
 using fencehost::Order;
 using fencehost::Outcome;
 using fencehost::OutcomeCode;
@@ -145,7 +144,7 @@ class Helper {
   /// From libvirt's threads; the first calls may come before this object is complete.
   void changed(const std::string& line) {
     const bool good = line.rfind("connected", 0) == 0;
-    send(Note{good ? NoteLevel::info : NoteLevel::warning, line});
+    send(Note{good ? LogLevel::info : LogLevel::warning, line});
     const std::lock_guard lock{mutex_};
     if (ready_) tell_backend();
   }
@@ -206,7 +205,7 @@ bool settle_down(const HelperSettings& settings, const char* name,
 int run_helper(UniqueFd socket, UniqueFd follower, const HelperSettings& settings) {
   const auto tell = [&socket](const std::string& text) {
     static_cast<void>(
-        send_packet(socket.get(), fencehost::encode(PowerReply{Note{NoteLevel::warning, text}}), -1, true));
+        send_packet(socket.get(), fencehost::encode(PowerReply{Note{LogLevel::warning, text}}), -1, true));
   };
   if (!settle_down(settings, "duet-virtd-pwr", tell)) return 1;
   // Never destroyed: threads of it may hang in a hypervisor that does not answer.

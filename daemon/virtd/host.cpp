@@ -14,7 +14,6 @@
 namespace duet::virtd {
 
 using fencehost::HostCommand;
-using fencehost::Weight;
 
 namespace {
 
@@ -22,20 +21,6 @@ constexpr std::size_t datagrams_at_once = 64;  ///< then the other descriptors h
 constexpr Duration rejoin_interval = 10s;      ///< V42
 constexpr Duration settle_time = 200ms;        ///< after a link event
 constexpr Duration flush_limit = 2s;           ///< for a disk that is only slow
-
-log::Level level_of(Weight weight) {
-  switch (weight) {
-    case Weight::debug:
-      return log::Level::debug;
-    case Weight::info:
-      return log::Level::info;
-    case Weight::notice:
-      return log::Level::notice;
-    case Weight::warning:
-      return log::Level::warning;
-  }
-  return log::Level::warning;
-}
 
 }  // namespace
 
@@ -230,7 +215,7 @@ void Host::perform(const fencehost::TellRunning& command) {
 }
 
 void Host::perform(const fencehost::Say& command) {
-  log::write(level_of(command.weight), command.text);
+  log::write(command.weight, command.text);
 }
 
 void Host::stop() {

@@ -11,10 +11,11 @@
 #include <string_view>
 
 #include "core/base/error.hpp"
+#include "core/base/log_level.hpp"
 
 namespace duet::log {
 
-enum class Level : std::uint8_t { debug, info, notice, warning, error };
+using Level = LogLevel;
 
 struct Options {
   std::string program;

@@ -14,11 +14,11 @@
 namespace duet::sim {
 
 TEST_CASE("fingerprint: the content and the order of commands count", "[sim]") {
-  const Command one = LogLine{LogLine::Level::info, "one"};
+  const Command one = LogLine{LogLevel::info, "one"};
   const std::vector<std::vector<Command>> runs{{},
                                                {one},
-                                               {LogLine{LogLine::Level::error, "one"}},
-                                               {LogLine{LogLine::Level::info, "two"}},
+                                               {LogLine{LogLevel::error, "one"}},
+                                               {LogLine{LogLevel::info, "two"}},
                                                {one, DiscardUnsent{}},
                                                {DiscardUnsent{}, one},
                                                {Execute{CancelRun{1}}},

@@ -9,6 +9,7 @@
 #include <variant>
 #include <vector>
 
+#include "core/base/log_level.hpp"
 #include "core/base/result.hpp"
 #include "core/message/exec.hpp"
 #include "core/message/ipc.hpp"
@@ -169,7 +170,7 @@ struct Answer {
 };
 /// For the log (and the events of the command line): a decision with its reason.
 struct LogLine {
-  enum class Level : std::uint8_t { debug, info, notice, warning, error } level = Level::info;
+  LogLevel level = LogLevel::info;
   std::string text;
   std::size_t quote_length = 0;  ///< of the end of `text` that can quote a user or a program
 };

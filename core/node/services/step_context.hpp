@@ -12,7 +12,7 @@
 
 namespace duet::node {
 
-using Level = LogLine::Level;
+using Level = LogLevel;
 
 class StepContext {
  public:

@@ -150,7 +150,7 @@ TEST_CASE("host_service: the other addresses of an agent that is served are no t
   CHECK(host.service.open_calls() == 0);
   CHECK(host.service.counters().gone == 0);
   for (const Say& said : host.take<Say>()) {
-    CHECK((said.weight == Weight::debug || said.weight == Weight::notice));
+    CHECK((said.weight == LogLevel::debug || said.weight == LogLevel::notice));
   }
 }
 

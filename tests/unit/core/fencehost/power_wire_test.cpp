@@ -47,7 +47,7 @@ TEST_CASE("power_wire: every reply reads back, cut or longer it does not", "[fen
       Outcome{7, OutcomeCode::requester_gone, 3, 5, "text", "uuid", true},
       ListPart{8, {{"vm1", "uuid", 1}, {"", "x", 255}}},
       ListPart{9, {}},
-      Note{NoteLevel::warning, "lost"},
+      Note{LogLevel::warning, "lost"},
       Backend{1, 2},
   };
   for (const PowerReply& reply : replies) {
@@ -59,7 +59,7 @@ TEST_CASE("power_wire: every reply reads back, cut or longer it does not", "[fen
 }
 
 TEST_CASE("power_wire: long texts are cut, so that a message always fits", "[fencehost]") {
-  const auto again = decode_power_reply(encode(PowerReply{Note{NoteLevel::info, std::string(100'000, 'x')}}));
+  const auto again = decode_power_reply(encode(PowerReply{Note{LogLevel::info, std::string(100'000, 'x')}}));
   REQUIRE(again);
   CHECK(std::get<Note>(*again).text.size() == power_text_max);
   ListPart full;
