@@ -7,7 +7,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
-#include "core/fencehost/overload.hpp"
+#include "core/base/overload.hpp"
 #include "core/xvm/host_mark.hpp"
 
 namespace duet::fencehost {

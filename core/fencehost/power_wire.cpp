@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/base/invariant.hpp"
-#include "core/fencehost/overload.hpp"
+#include "core/base/overload.hpp"
 #include "core/xvm/request.hpp"
 
 namespace duet::fencehost {

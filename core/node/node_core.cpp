@@ -8,6 +8,7 @@
 #include "core/base/invariant.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
+#include "core/base/overload.hpp"
 #include "core/node/cluster_view.hpp"
 #include "core/node/parts.hpp"
 #include "core/replica/history.hpp"
@@ -24,13 +25,6 @@ using node::Observer;
 constexpr int settle_rounds = 1000;
 /// More changes of membership than one duetd sees, as a rule.
 constexpr std::uint32_t epochs_per_start = 1U << 12;
-
-template <class... Handlers>
-struct Cases : Handlers... {
-  using Handlers::operator()...;
-};
-template <class... Handlers>
-Cases(Handlers...) -> Cases<Handlers...>;
 
 }  // namespace
 
@@ -88,39 +82,40 @@ std::vector<Command> NodeCore::Impl::step(Instant now, WallTime wall, const Even
 
 void NodeCore::Impl::handle(const Event& event) {
   std::visit(
-      Cases{[&](const ViewChanged& view) { members.changes.change_group(writer, base.filter.without_blocked(view)); },
-            [&](const QuorumChanged& quorum) { members.changes.change_quorum(quorum); },
-            [&](const StreamClosed&) { members.changes.stream_closed(writer); },
-            [&](const StreamOpened& opened) {
-              services.view.opened(opened.transport);
-              base.heartbeat.stream_opened();
-            },
-            [&](const DetectionChanged& changed) { services.view.set_detection_time(changed.gives_up_after); },
-            [&](const Delivered& delivered) { receiver.receive(writer, delivered.message); },
-            [&](const MessageRefused& refused) { receiver.receive_unreadable(writer, refused); },
-            [&](const Persisted& persisted) { services.writes.completed(persisted); },
-            [&](const ExecConnected& connected) { executor_connected(connected.welcome); },
-            [&](const ExecLost&) {
-              services.observers.notify(&Observer::on_executor_lost);
-              services.step.log(Level::warning, "duet-execd is gone; waiting for it to return");
-              services.step.status_changed();
-            },
-            [&](const ExecReplied& replied) { executor_replied(replied.reply); },
-            [&](const HostNoticed& host) {
-              if (host.notice.running_in_lane) return fencing.common_host.noticed(host.notice);
-              fencing.power.noticed(host.notice);
-            },
-            [&](const AdminAsked& asked) { ask(asked); },
-            [&](const AlertsReported& alerts) { base.heartbeat.report_alert_problems(alerts.problems); },
-            [&](const JobList& jobs) {
-              services.events.jobs_reported(jobs);
-              members.readiness.jobs_reported(jobs);
-            },
-            [&](const DisksChecked& disks) { members.fitness.disks_checked(disks.fitness); },
-            [&](const ProcessEnded& process) { config.abandoned.process_ended(process.pid); },
-            [&](const FarewellAnswered& answer) { members.leave_inquiry.answered(answer); },
-            [&](const StopWanted&) { members.shutdown.begin(); },  //
-            [&](const TimePassed&) {}},
+      Overload{
+          [&](const ViewChanged& view) { members.changes.change_group(writer, base.filter.without_blocked(view)); },
+          [&](const QuorumChanged& quorum) { members.changes.change_quorum(quorum); },
+          [&](const StreamClosed&) { members.changes.stream_closed(writer); },
+          [&](const StreamOpened& opened) {
+            services.view.opened(opened.transport);
+            base.heartbeat.stream_opened();
+          },
+          [&](const DetectionChanged& changed) { services.view.set_detection_time(changed.gives_up_after); },
+          [&](const Delivered& delivered) { receiver.receive(writer, delivered.message); },
+          [&](const MessageRefused& refused) { receiver.receive_unreadable(writer, refused); },
+          [&](const Persisted& persisted) { services.writes.completed(persisted); },
+          [&](const ExecConnected& connected) { executor_connected(connected.welcome); },
+          [&](const ExecLost&) {
+            services.observers.notify(&Observer::on_executor_lost);
+            services.step.log(Level::warning, "duet-execd is gone; waiting for it to return");
+            services.step.status_changed();
+          },
+          [&](const ExecReplied& replied) { executor_replied(replied.reply); },
+          [&](const HostNoticed& host) {
+            if (host.notice.running_in_lane) return fencing.common_host.noticed(host.notice);
+            fencing.power.noticed(host.notice);
+          },
+          [&](const AdminAsked& asked) { ask(asked); },
+          [&](const AlertsReported& alerts) { base.heartbeat.report_alert_problems(alerts.problems); },
+          [&](const JobList& jobs) {
+            services.events.jobs_reported(jobs);
+            members.readiness.jobs_reported(jobs);
+          },
+          [&](const DisksChecked& disks) { members.fitness.disks_checked(disks.fitness); },
+          [&](const ProcessEnded& process) { config.abandoned.process_ended(process.pid); },
+          [&](const FarewellAnswered& answer) { members.leave_inquiry.answered(answer); },
+          [&](const StopWanted&) { members.shutdown.begin(); },  //
+          [&](const TimePassed&) {}},
       event);
 }
 
@@ -137,44 +132,45 @@ void NodeCore::Impl::ask(const AdminAsked& asked) {
 void NodeCore::Impl::apply(const StreamMessage& message) {
   const NodeId sender = message.sender;
   services.plan_status.set_routine(base.planner.is_routine(message));
-  std::visit(Cases{[&](const Tick& tick) { apply_tick(sender, tick); },
-                   [&](const Hello& hello) { members.changes.greet(writer, message, hello); },
-                   [&](const SnapshotChunk& chunk) {
-                     for (const StreamMessage& held : members.snapshots.apply(writer, chunk))
-                       receiver.deliver(writer, held);
-                   },
-                   [&](const JoinRefused& refused) {
-                     if (refused.member != services.step.identity().id) return;
-                     if (refused.blocked) return members.changes.blocked_by(writer, sender, refused.reason);
-                     members.snapshots.refused(writer, refused.reason);
-                   },
-                   [&](const JoinReport& report) { members.reporter.apply(writer, sender, report); },
-                   [&](const JoinRecorded& recorded) { members.reporter.apply(writer, sender, recorded); },
-                   [&](const NodeLost& lost) { members.changes.apply(writer, lost); },
-                   [&](const LeaveWanted& wanted) { members.shutdown.apply(writer, sender, wanted); },
-                   [&](const CleanLeave& leave) { members.shutdown.apply(sender, leave); },
-                   [&](const LeaveRecorded& recorded) { members.shutdown.apply(recorded); },
-                   [&](const Order& order) {
-                     if (resources.orders.apply(writer, message, order)) resources.operations.run(order);
-                   },
-                   [&](const OpResult& result) {
-                     resources.operations.apply(writer, sender, result);
-                     resources.incidents.ended(sender, result);
-                   },
-                   [&](const RoleChangeEnd& end) { resources.orders.apply(writer, sender, end); },
-                   [&](const AttributeWrite& write) { config.attributes.apply(writer, write); },
-                   [&](const AttributeStored& stored) { config.attributes.apply(writer, sender, stored); },
-                   [&](const AttributeSettled& settled) { config.attributes.apply(writer, settled); },
-                   [&](const FailureExpired& expired) { resources.expiry.apply(writer, expired); },
-                   [&](const Propose& proposal) { apply_proposal(sender, proposal); },
-                   [&](const ProposalChunk& chunk) {
-                     if (const auto proposal = config.assembler.add(sender, chunk)) apply_proposal(sender, *proposal);
-                   },
-                   [&](const Prepared& prepared) { config.commits.apply(writer, sender, prepared); },
-                   [&](const FenceReport& report) { fencing.history.apply(report); },
-                   [&](const DeviceReport& report) { fencing.devices.apply(writer, sender, report); },
-                   [&](const TrialWanted& wanted) { fencing.trials.apply(sender, wanted); },
-                   [&](const TrialReport& report) { fencing.trials.apply(sender, report); }},
+  std::visit(Overload{[&](const Tick& tick) { apply_tick(sender, tick); },
+                      [&](const Hello& hello) { members.changes.greet(writer, message, hello); },
+                      [&](const SnapshotChunk& chunk) {
+                        for (const StreamMessage& held : members.snapshots.apply(writer, chunk))
+                          receiver.deliver(writer, held);
+                      },
+                      [&](const JoinRefused& refused) {
+                        if (refused.member != services.step.identity().id) return;
+                        if (refused.blocked) return members.changes.blocked_by(writer, sender, refused.reason);
+                        members.snapshots.refused(writer, refused.reason);
+                      },
+                      [&](const JoinReport& report) { members.reporter.apply(writer, sender, report); },
+                      [&](const JoinRecorded& recorded) { members.reporter.apply(writer, sender, recorded); },
+                      [&](const NodeLost& lost) { members.changes.apply(writer, lost); },
+                      [&](const LeaveWanted& wanted) { members.shutdown.apply(writer, sender, wanted); },
+                      [&](const CleanLeave& leave) { members.shutdown.apply(sender, leave); },
+                      [&](const LeaveRecorded& recorded) { members.shutdown.apply(recorded); },
+                      [&](const Order& order) {
+                        if (resources.orders.apply(writer, message, order)) resources.operations.run(order);
+                      },
+                      [&](const OpResult& result) {
+                        resources.operations.apply(writer, sender, result);
+                        resources.incidents.ended(sender, result);
+                      },
+                      [&](const RoleChangeEnd& end) { resources.orders.apply(writer, sender, end); },
+                      [&](const AttributeWrite& write) { config.attributes.apply(writer, write); },
+                      [&](const AttributeStored& stored) { config.attributes.apply(writer, sender, stored); },
+                      [&](const AttributeSettled& settled) { config.attributes.apply(writer, settled); },
+                      [&](const FailureExpired& expired) { resources.expiry.apply(writer, expired); },
+                      [&](const Propose& proposal) { apply_proposal(sender, proposal); },
+                      [&](const ProposalChunk& chunk) {
+                        if (const auto proposal = config.assembler.add(sender, chunk))
+                          apply_proposal(sender, *proposal);
+                      },
+                      [&](const Prepared& prepared) { config.commits.apply(writer, sender, prepared); },
+                      [&](const FenceReport& report) { fencing.history.apply(report); },
+                      [&](const DeviceReport& report) { fencing.devices.apply(writer, sender, report); },
+                      [&](const TrialWanted& wanted) { fencing.trials.apply(sender, wanted); },
+                      [&](const TrialReport& report) { fencing.trials.apply(sender, report); }},
              message.body);
   services.plan_status.set_routine(false);
 }

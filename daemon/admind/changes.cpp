@@ -69,7 +69,7 @@ class Changes::Host final : public setup::ChangeHost {
 };
 
 Result<void> Changes::stage(Nodes& nodes, const StageChange& change) {
-  const Turn::Holder turn{taking_part_, patience};
+  const std::unique_lock turn{taking_part_, patience};
   if (!turn) return under_way();
   Host host{*this, nodes};
   // Staging settles an earlier change and keeps out any other, so the file cannot change after this check.
@@ -78,14 +78,14 @@ Result<void> Changes::stage(Nodes& nodes, const StageChange& change) {
 }
 
 Result<void> Changes::switch_over(Nodes& nodes, const std::string& change) {
-  const Turn::Holder turn{taking_part_, patience};
+  const std::unique_lock turn{taking_part_, patience};
   if (!turn) return under_way();
   Host host{*this, nodes};
   return setup::switch_change(host, change);
 }
 
 Result<void> Changes::drop(Nodes& nodes, const std::string& change) {
-  const Turn::Holder turn{taking_part_, patience};
+  const std::unique_lock turn{taking_part_, patience};
   if (!turn) return under_way();
   Host host{*this, nodes};
   return setup::drop_change(host, change);
@@ -98,7 +98,7 @@ ChangeFate Changes::fate(Nodes& nodes, const std::string& change) {
 
 Result<std::vector<std::string>> Changes::carry_out(Nodes& nodes, StageChange change,
                                                     const std::function<bool()>& still_valid) {
-  const Turn::Holder turn{coordinating_, patience};
+  const std::unique_lock turn{coordinating_, patience};
   if (!turn || (still_valid && !still_valid())) return under_way();
   change.change = new_id();
   Host host{*this, nodes};
@@ -107,9 +107,9 @@ Result<std::vector<std::string>> Changes::carry_out(Nodes& nodes, StageChange ch
 
 void Changes::catch_up(Nodes& nodes) {
   Host host{*this, nodes};
-  if (const Turn::Holder turn{coordinating_, Duration{0}}) static_cast<void>(setup::finish_decided(host));
+  if (const std::unique_lock turn{coordinating_, std::try_to_lock}) static_cast<void>(setup::finish_decided(host));
   // Not yet known, or the disk is full: the next call tries again.
-  if (const Turn::Holder turn{taking_part_, Duration{0}}) static_cast<void>(setup::settle_staged(host));
+  if (const std::unique_lock turn{taking_part_, std::try_to_lock}) static_cast<void>(setup::settle_staged(host));
 }
 
 }  // namespace duet::admind

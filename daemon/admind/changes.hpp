@@ -11,7 +11,6 @@
 #include "daemon/admind/machine.hpp"
 #include "daemon/admind/memory.hpp"
 #include "daemon/admind/nodes.hpp"
-#include "daemon/admind/turn.hpp"
 
 namespace duet::admind {
 
@@ -43,8 +42,8 @@ class Changes {
 
   Machine& machine_;
   Memory& memory_;
-  Turn taking_part_;
-  Turn coordinating_;
+  std::timed_mutex taking_part_;
+  std::timed_mutex coordinating_;
   std::mutex running_mutex_;
   std::string running_;  ///< the change that is coordinated now
 };

@@ -2,10 +2,10 @@
 // Which command is which function, and the small ones.
 #include "daemon/admind/commands.hpp"
 
+#include "core/base/overload.hpp"
 #include "daemon/admind/corosync_transition.hpp"
 #include "daemon/admind/job_board.hpp"
 #include "daemon/admind/new_id.hpp"
-#include "daemon/admind/overloaded.hpp"
 #include "daemon/admind/patience.hpp"
 #include "daemon/admind/roll_out.hpp"
 #include "daemon/admind/time_limits.hpp"
@@ -65,7 +65,7 @@ SetupResult answered_at_once() {
 
 SetupResult carry_out(const Tools& tools, const SetupRequestBody& request) {
   return std::visit(
-      Overloaded{
+      Overload{
           [&](const PairHosts& wanted) { return pair_hosts(tools, wanted); },
           [&](const ForgetHosts& wanted) { return forget_hosts(tools, wanted); },
           [&](const SetUpCluster& wanted) { return set_up_cluster(tools, wanted); },

@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
+#include "core/base/overload.hpp"
 #include "daemon/admind/duetd_questions.hpp"
 #include "daemon/admind/examination.hpp"
 #include "daemon/admind/facts.hpp"
-#include "daemon/admind/overloaded.hpp"
 #include "daemon/admind/peer_supply.hpp"
 #include "daemon/admind/time_limits.hpp"
 #include "platform/clock/clock.hpp"
@@ -41,25 +41,25 @@ NodeAnswer LocalNode::answer(Nodes& nodes, const NodeRequestBody& request) {
   }
   Changes& changes = parts_.changes;
   auto answer = std::visit(
-      Overloaded{[&](const StageChange& change) { return done(changes.stage(nodes, change)); },
-                 [&](const SwitchChange& change) { return done(changes.switch_over(nodes, change.change)); },
-                 [&](const DropChange& change) { return done(changes.drop(nodes, change.change)); },
-                 [&](const AskChange& change) {
-                   if (change.change == return_notice) {
-                     parts_.supply_due(false);
-                     clients_.peer_returned();
-                   }
-                   return NodeAnswer{changes.fate(nodes, change.change)};
-                 },
-                 [&](const ControlReboot& control) { return answer_with(reboots_.control(nodes, control)); },
-                 [&](const ControlJob& control) { return answer_with(jobs_.control(nodes, control)); },
-                 [&](const JobList& theirs) { return NodeAnswer{jobs_.exchange(theirs)}; },
-                 [](const PairByCode&) { return NodeAnswer{fail(Errc::refused, "this node is paired already")}; },
-                 [](const PairByPassword&) { return NodeAnswer{fail(Errc::refused, "this node is paired already")}; },
-                 [](const FetchFenceKey&) {
-                   return NodeAnswer{fail(Errc::refused, "this node is not offering a fence key now")};
-                 },
-                 [&](const auto& other) { return serve(other); }},
+      Overload{[&](const StageChange& change) { return done(changes.stage(nodes, change)); },
+               [&](const SwitchChange& change) { return done(changes.switch_over(nodes, change.change)); },
+               [&](const DropChange& change) { return done(changes.drop(nodes, change.change)); },
+               [&](const AskChange& change) {
+                 if (change.change == return_notice) {
+                   parts_.supply_due(false);
+                   clients_.peer_returned();
+                 }
+                 return NodeAnswer{changes.fate(nodes, change.change)};
+               },
+               [&](const ControlReboot& control) { return answer_with(reboots_.control(nodes, control)); },
+               [&](const ControlJob& control) { return answer_with(jobs_.control(nodes, control)); },
+               [&](const JobList& theirs) { return NodeAnswer{jobs_.exchange(theirs)}; },
+               [](const PairByCode&) { return NodeAnswer{fail(Errc::refused, "this node is paired already")}; },
+               [](const PairByPassword&) { return NodeAnswer{fail(Errc::refused, "this node is paired already")}; },
+               [](const FetchFenceKey&) {
+                 return NodeAnswer{fail(Errc::refused, "this node is not offering a fence key now")};
+               },
+               [&](const auto& other) { return serve(other); }},
       request);
   if (answer && traits.logged == Logged::everywhere) parts_.cluster_changed();
   return answer;

@@ -4,16 +4,11 @@
 
 #include <algorithm>
 
+#include "core/base/overload.hpp"
+
 namespace duet::setup {
 
 namespace {
-
-template <class... Handlers>
-struct Match : Handlers... {
-  using Handlers::operator()...;
-};
-template <class... Handlers>
-Match(Handlers...) -> Match<Handlers...>;
 
 std::unexpected<Error> broken() {
   return fail(Errc::storage, "it broke here");
@@ -35,16 +30,16 @@ Result<void> Machine::step(Act act) {
 
 Result<void> Machine::order(const MachineOrderBody& order) {
   return step([&] {
-    std::visit(Match{[&](const StageFiles& body) {
-                       staged_ = {{body.change, std::string{body.files.front().content.view()}}};
-                     },
-                     [&](const SwitchFiles& body) {
-                       if (const auto found = staged_.find(body.change); found != staged_.end())
-                         in_force = found->second;
-                       staged_.clear();
-                     },
-                     [&](const DropFiles& body) { staged_.erase(body.change); },
-                     [&](const ControlCluster&) { in_force.clear(); }, [](const auto&) {}},
+    std::visit(Overload{[&](const StageFiles& body) {
+                          staged_ = {{body.change, std::string{body.files.front().content.view()}}};
+                        },
+                        [&](const SwitchFiles& body) {
+                          if (const auto found = staged_.find(body.change); found != staged_.end())
+                            in_force = found->second;
+                          staged_.clear();
+                        },
+                        [&](const DropFiles& body) { staged_.erase(body.change); },
+                        [&](const ControlCluster&) { in_force.clear(); }, [](const auto&) {}},
                order);
   });
 }
@@ -91,10 +86,10 @@ Result<NodeReply> Machine::answer(const NodeRequestBody& request) {
   const auto done = [&](const Result<void>& result) {
     if (!result) reply.error = result.error();
   };
-  std::visit(Match{[&](const StageChange& body) { done(stage_change(*this, body)); },
-                   [&](const SwitchChange& body) { done(switch_change(*this, body.change)); },
-                   [&](const DropChange& body) { done(drop_change(*this, body.change)); },
-                   [&](const AskChange& body) { reply.body = fate_of(*this, body.change); }, [](const auto&) {}},
+  std::visit(Overload{[&](const StageChange& body) { done(stage_change(*this, body)); },
+                      [&](const SwitchChange& body) { done(switch_change(*this, body.change)); },
+                      [&](const DropChange& body) { done(drop_change(*this, body.change)); },
+                      [&](const AskChange& body) { reply.body = fate_of(*this, body.change); }, [](const auto&) {}},
              request);
   return reply;
 }

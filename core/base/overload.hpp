@@ -2,13 +2,11 @@
 // A visitor made of lambdas: std::visit(Overload{...}, variant) does not build if a case is missing.
 #pragma once
 
-namespace duet::fencehost {
+namespace duet {
 
 template <class... F>
 struct Overload : F... {
   using F::operator()...;
 };
-template <class... F>
-Overload(F...) -> Overload<F...>;
 
-}  // namespace duet::fencehost
+}  // namespace duet
