@@ -8,6 +8,7 @@
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
 #include "core/health/clones.hpp"
+#include "core/model/option_names.hpp"
 #include "core/model/text.hpp"
 #include "status/clone_text.hpp"
 #include "status/quotes.hpp"
@@ -49,7 +50,7 @@ std::string attributes_text(const StatusModel& model) {
   for (const auto& node : model.nodes) {
     std::string lines;
     for (const auto& [name, value] : node.attributes) {
-      if (name != "standby" && name != "maintenance")
+      if (name != standby_name && name != "maintenance")
         lines += formatted("    * {}: {}\n", escape_line(name), escape_line(value));
     }
     if (!lines.empty()) text += formatted("  * Node: {}:\n{}", node.name, lines);

@@ -9,6 +9,7 @@
 #include "core/model/agent_calls.hpp"
 #include "core/model/node_attributes.hpp"
 #include "core/model/node_health.hpp"
+#include "core/model/option_names.hpp"
 
 namespace duet::tools {
 
@@ -40,7 +41,7 @@ Result<void> check_writable(const AttributeKey& key) {
     return std::ranges::any_of(known_properties(), is_it) ? refuse("use: duet property set NAME=VALUE")
                                                           : Result<void>{};
   }
-  if (key.name == "standby" || key.name == "maintenance") return refuse("use: duet node " + key.name);
+  if (key.name == standby_name || key.name == "maintenance") return refuse("use: duet node " + key.name);
   if (key.name == "terminate") return refuse("use: duet stonith fence NODE");
   const bool is_built_in = key.name.starts_with('#') && !key.name.starts_with(health_prefix);
   return is_built_in ? refuse("names with '#' are built in, except #health...") : Result<void>{};

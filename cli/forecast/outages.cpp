@@ -16,6 +16,7 @@
 #include "core/model/maintenance.hpp"
 #include "core/model/members.hpp"
 #include "core/model/operating_state.hpp"
+#include "core/model/option_names.hpp"
 #include "core/model/ties.hpp"
 #include "core/policy/check_state.hpp"
 
@@ -112,7 +113,7 @@ std::vector<Loss> bound_to_held_standby(const ClusterView& now, const ClusterVie
     ClusterView released = end;  // as if the maintenance had ended before the standby
     released.state = state_after_commit(now.effective, end.effective, now.state);
     for (Node& one : released.effective.nodes) {
-      if (one.id == node.id) one.attributes.erase("standby");
+      if (one.id == node.id) one.attributes.erase(standby_name);
     }
     std::erase_if(losses, [&](const Loss& loss) { return end.effective.primitive(loss.id) == nullptr; });
     return bound_to_taken_node(released, end, std::move(losses));
@@ -125,7 +126,7 @@ Proposal only_stopping(const ClusterConfig& before, const ClusterConfig& after, 
   Proposal proposal;
   for (const Loss& loss : asked)
     proposal.edits.emplace_back(
-        UpdateResource{loss.id, {}, {{"target-role", loss.is_role ? "Unpromoted" : "Stopped"}}, {}});
+        UpdateResource{loss.id, {}, {{target_role_name, loss.is_role ? "Unpromoted" : "Stopped"}}, {}});
   if (cluster_options(before).stonith_enabled && !cluster_options(after).stonith_enabled)
     proposal.edits.emplace_back(SetAttributes{AttributeScope::properties, {{"stonith-enabled", "false"}}});
   return proposal;

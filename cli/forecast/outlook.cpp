@@ -10,6 +10,7 @@
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/base/format.hpp"
 #include "core/base/ip_address.hpp"
+#include "core/doctor/doctor.hpp"
 #include "core/health/serving.hpp"
 #include "core/health/shared_ports.hpp"
 #include "core/health/status_model.hpp"
@@ -80,13 +81,6 @@ void add_reported(const ClusterView& now, const Proposal& proposal, Obstacles& o
   }
 }
 
-std::optional<net::IpAddress> floating_address(const Primitive& primitive) {
-  const char* const name = primitive.agent.address_parameter();
-  if (name == nullptr || !primitive.parameters.contains(name)) return std::nullopt;
-  const auto address = net::IpAddress::parse(primitive.parameters.at(name));
-  return address ? std::optional{*address} : std::nullopt;
-}
-
 /// Duet's agent asks the network first. With the others only the kernel does, and only for IPv6.
 bool starts_only_if_unused(const Primitive& address, const net::IpAddress& ip) {
   const auto is_on = [&](const char* name, bool otherwise) {
@@ -102,11 +96,11 @@ void add_conflicts(const ClusterView& now, const Proposal& proposal, Obstacles& 
   for (const NodeId holder : now.state.joined()) {
     for (const ServiceNote& conflict : now.state.node(holder).fitness.addresses.conflicts) {
       const Primitive* contested = now.effective.primitive(conflict.resource);
-      const auto address = contested == nullptr ? std::nullopt : floating_address(*contested);
+      const auto address = contested == nullptr ? std::nullopt : doctor::floating_address(*contested);
       if (!address) continue;
       const ClusterConfig after = proposal.then.value_or(edited(now.effective, proposal));
       for (const Primitive& one : after.primitives) {
-        if (floating_address(one) != address || !starts_only_if_unused(one, *address)) continue;
+        if (doctor::floating_address(one) != address || !starts_only_if_unused(one, *address)) continue;
         for (const Node& node : after.nodes) {
           const std::string text = formatted("{} would not start on {}: {}", one.id, node.name, conflict.text);
           obstacles.try_emplace({one.id, node.id}, Obstacle{Check::readiness, text});

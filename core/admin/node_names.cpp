@@ -8,6 +8,7 @@
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/option_names.hpp"
 #include "core/model/rule.hpp"
 
 namespace duet {
@@ -56,7 +57,7 @@ bool keeps_plugs(const FenceDevice& device) {
 /// The parameters of the device for `nodes`, in which `was` has become `now`.
 Result<Attributes> renamed_parameters(FenceDevice before, const std::vector<Node>& nodes, const Node& was,
                                       const Node& now) {
-  before.meta.erase("target-role");  // a disabled device must fit when it is enabled again
+  before.meta.erase(target_role_name);  // a disabled device must fit when it is enabled again
   FenceDevice after = before;
   for (auto& [name, value] : after.parameters) {
     if (name == "pcmk_host_list" || name == "pcmk_delay_base") value = with_word_replaced(value, was.name, now.name);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/admin/admin.hpp"
+#include "core/model/option_names.hpp"
 #include "core/model/temporary_stop.hpp"
 
 namespace duet {
@@ -13,8 +14,8 @@ std::vector<ConfigEdit> end_of_temporary_stops(const ClusterConfig& config, cons
     if (!std::ranges::contains(ids, id)) continue;
     Attributes meta{{temporary_stop_name, ""}};
     const Attributes& present = *own_meta(config, id);
-    if (const auto role = present.find("target-role"); role != present.end() && role->second == temporarily_stopped)
-      meta.emplace("target-role", owner.role_before);
+    if (const auto role = present.find(target_role_name); role != present.end() && role->second == temporarily_stopped)
+      meta.emplace(target_role_name, owner.role_before);
     edits.emplace_back(UpdateResource{id, {}, std::move(meta), {}});
     for (const LocationConstraint& ban : config.locations) {
       if (ban.resource == id && ban.id.starts_with("cli-ban-") && ban.id.ends_with(temporary_ban_suffix) &&

@@ -15,6 +15,7 @@
 #include "core/fencing/device_use.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/finding_codes.hpp"
+#include "core/model/option_names.hpp"
 #include "core/model/virt_agent.hpp"
 
 namespace duet {
@@ -240,7 +241,7 @@ class DeviceChecker {
 }  // namespace
 
 std::vector<Finding> check_fence_device(const ClusterConfig& config, FenceDevice device, const FenceAgent* agent) {
-  device.meta.erase("target-role");  // check a disabled device too: `stonith enable` does not check it again
+  device.meta.erase(target_role_name);  // check a disabled device too: `stonith enable` does not check it again
   return DeviceChecker{config, device, agent}.run();
 }
 

@@ -12,6 +12,7 @@
 #include "core/fencing/answer.hpp"
 #include "core/fencing/device_use.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/option_names.hpp"
 #include "core/model/outcome_text.hpp"
 #include "core/model/virt_agent.hpp"
 #include "core/xvm/host_address.hpp"
@@ -95,7 +96,7 @@ Duration trial_limit(const ClusterConfig& config, const FenceDevice& device) {
 
 DeviceTrial::DeviceTrial(const ClusterConfig& config, FenceDevice device, Trier trier)
     : config_{config}, device_{std::move(device)}, trier_{std::move(trier)} {
-  device_.meta.erase("target-role");  // a disabled device is tested as it would be used
+  device_.meta.erase(target_role_name);  // a disabled device is tested as it would be used
   asks_for_targets_ = std::none_of(config_.nodes.begin(), config_.nodes.end(),
                                    [this](const Node& node) { return device_names(device_, node); });
 }

@@ -9,6 +9,7 @@
 #include "core/base/look_alikes.hpp"
 #include "core/base/text.hpp"
 #include "core/model/finding_codes.hpp"
+#include "core/model/option_names.hpp"
 #include "core/model/options.hpp"
 
 namespace duet {
@@ -93,7 +94,7 @@ std::string_view device_parameter(const FenceDevice& device, std::string_view na
 }
 
 bool device_enabled(const FenceDevice& device) {
-  const auto role = device.meta.find("target-role");
+  const auto role = device.meta.find(target_role_name);
   return role == device.meta.end() || !is_stopped(role->second);
 }
 

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "core/base/text.hpp"
+#include "core/model/option_names.hpp"
 #include "core/model/options.hpp"
 #include "core/model/without_effect.hpp"
 
@@ -21,7 +22,7 @@ std::vector<ObjectId> chained_members(const ClusterConfig& config, const Group& 
   if (is_ordered(group)) return members;
   std::set<std::string_view> disabled;
   for (const Primitive& primitive : config.primitives) {
-    const auto role = primitive.meta.find("target-role");
+    const auto role = primitive.meta.find(target_role_name);
     if (role != primitive.meta.end() && ascii_lower(role->second) == "stopped") disabled.insert(primitive.id);
   }
   std::stable_partition(members.begin(), members.end(), [&](const ObjectId& id) { return !disabled.contains(id); });

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "core/model/group_order.hpp"
+#include "core/model/option_names.hpp"
 #include "core/model/readiness.hpp"
 #include "core/model/service_check.hpp"
 #include "core/model/stateless.hpp"
@@ -80,7 +81,7 @@ constexpr auto meta_rows = std::to_array<MetaOption>({
       "true: a failed start is tried again while the service runs nowhere. That is the default for addresses, routes, "
       "haproxy, nginx and Apache"}},
     {MetaScope::inherited,
-     {"target-role", ValueKind::role, "Started",
+     {target_role_name, ValueKind::role, "Started",
       "Stopped: the resource does not run on any node. Unpromoted: no instance of the clone is promoted"}},
     {MetaScope::group,
      {members_ordered_name, ValueKind::boolean, "true",

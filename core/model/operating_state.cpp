@@ -10,6 +10,7 @@
 #include "core/base/text.hpp"
 #include "core/model/clone.hpp"
 #include "core/model/members.hpp"
+#include "core/model/option_names.hpp"
 #include "core/model/options.hpp"
 #include "core/model/temporary_stop.hpp"
 
@@ -39,16 +40,16 @@ bool role_holds_back(std::string_view value) {
 constexpr std::array<StateAttribute, 12> state_attributes{{
     {StateHolder::cluster, "maintenance-mode", state_is_on, "duet property set maintenance-mode="},
     {StateHolder::cluster, "stop-all-resources", state_is_on, "duet property set stop-all-resources="},
-    {StateHolder::node, "standby", state_is_on, "duet node unstandby {}"},
+    {StateHolder::node, standby_name, state_is_on, "duet node unstandby {}"},
     {StateHolder::node, "maintenance", state_is_on, "duet node unmaintenance {}"},
-    {StateHolder::defaults, "target-role", role_holds_back, "duet resource defaults update target-role="},
+    {StateHolder::defaults, target_role_name, role_holds_back, "duet resource defaults update target-role="},
     {StateHolder::defaults, "is-managed", state_is_off, "duet resource defaults update is-managed="},
     {StateHolder::defaults, "maintenance", state_is_on, "duet resource defaults update maintenance="},
-    {StateHolder::resource, "target-role", role_holds_back, "duet resource enable {}"},
+    {StateHolder::resource, target_role_name, role_holds_back, "duet resource enable {}"},
     {StateHolder::resource, "is-managed", state_is_off, "duet resource manage {}"},
     {StateHolder::resource, "maintenance", state_is_on, "duet resource meta {} maintenance="},
     {StateHolder::resource, temporary_stop_name, [](std::string_view /*record*/) { return true; }, ""},
-    {StateHolder::device, "target-role", role_holds_back, "duet stonith enable {}"},
+    {StateHolder::device, target_role_name, role_holds_back, "duet stonith enable {}"},
 }};
 
 /// Calls visit(holder, id, attributes) for each place that can hold a state.
@@ -235,7 +236,7 @@ std::vector<KeptState> keep_operating_state(const ClusterConfig& now, ClusterCon
 
 std::vector<KeptState> state_carried_to(const ClusterConfig& now, const ClusterConfig& config) {
   ClusterConfig silent = without_leftovers(without_operating_state(config));
-  for (const auto& place : state_places(silent)) place.second->erase("target-role");  // Promoted ends a stop too
+  for (const auto& place : state_places(silent)) place.second->erase(target_role_name);  // Promoted ends a stop too
   return keep_operating_state(now, silent);
 }
 

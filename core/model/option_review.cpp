@@ -12,6 +12,7 @@
 #include "core/model/finding_codes.hpp"
 #include "core/model/group_order.hpp"
 #include "core/model/meta_options.hpp"
+#include "core/model/option_names.hpp"
 #include "core/model/option_tables.hpp"
 #include "core/model/retry_options.hpp"
 #include "core/model/service_check.hpp"
@@ -186,7 +187,8 @@ class OptionReview {
         no_effect(owner, name, "it is not inherited; set it on the group itself");
       } else if (option->is_of_primitive()) {
         primitive_option(owner, *option, value);
-      } else if (name == "target-role" && parse_role(value) > ResourceRole::started && !is_promotable(config_, owner)) {
+      } else if (name == target_role_name && parse_role(value) > ResourceRole::started &&
+                 !is_promotable(config_, owner)) {
         unreadable(owner, name, value, "Started or Stopped");
       } else if (name == "allow-migrate" && parse_bool(value) == true && cannot_migrate(owner)) {
         no_effect(owner, name, "only resources with an OCF agent migrate, and none of a clone");
@@ -227,7 +229,7 @@ class OptionReview {
   }
 
   void device_meta(const FenceDevice& device) {
-    constexpr std::array<std::string_view, 3> effective{"target-role", "priority", "provides"};
+    constexpr std::array<std::string_view, 3> effective{target_role_name, "priority", "provides"};
     for (const auto& [name, value] : device.meta) {
       if (is_note(name)) continue;
       if (!is_listed(effective, name)) {

@@ -8,6 +8,7 @@
 #include "core/base/limits.hpp"
 #include "core/base/text.hpp"
 #include "core/model/clone.hpp"
+#include "core/model/option_names.hpp"
 #include "core/model/text.hpp"
 
 namespace duet {
@@ -151,10 +152,10 @@ ResourceOptions resource_options(const ClusterConfig& config, const ClusterOptio
   const MetaReader meta{config, primitive, group, clone};
   ResourceOptions options;
   // A member of a group that is stopped is stopped, whatever it says itself.
-  options.stopped = says_stopped(meta("target-role")) || (group != nullptr && is_disabled(*group)) ||
+  options.stopped = says_stopped(meta(target_role_name)) || (group != nullptr && is_disabled(*group)) ||
                     (clone != nullptr && is_disabled(*clone));
-  options.unpromoted =
-      says_unpromoted(meta("target-role")) || (clone != nullptr && says_unpromoted(find(clone->meta, "target-role")));
+  options.unpromoted = says_unpromoted(meta(target_role_name)) ||
+                       (clone != nullptr && says_unpromoted(find(clone->meta, target_role_name)));
   options.managed = read_bool(meta("is-managed"), options.managed);
   options.maintenance = read_bool(meta("maintenance"), options.maintenance);
   options.stickiness = Score{read_score(meta("resource-stickiness"), 0)};
@@ -182,16 +183,16 @@ ResourceOptions resource_options(const ClusterConfig& config, const Primitive& p
 }
 
 bool is_disabled(const Group& group) {
-  return says_stopped(find(group.meta, "target-role"));
+  return says_stopped(find(group.meta, target_role_name));
 }
 
 bool is_disabled(const Clone& clone) {
-  return says_stopped(find(clone.meta, "target-role"));
+  return says_stopped(find(clone.meta, target_role_name));
 }
 
 NodeOptions node_options(const Node& node) {
   NodeOptions options;
-  options.standby = read_bool(find(node.attributes, "standby"), options.standby);
+  options.standby = read_bool(find(node.attributes, standby_name), options.standby);
   options.maintenance = read_bool(find(node.attributes, "maintenance"), options.maintenance);
   return options;
 }

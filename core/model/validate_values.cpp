@@ -13,6 +13,7 @@
 #include "core/base/limits.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/node_health.hpp"
+#include "core/model/option_names.hpp"
 #include "core/model/option_tables.hpp"
 #include "core/model/similar.hpp"
 #include "core/model/stateless.hpp"
@@ -283,7 +284,7 @@ void check_values(const ClusterConfig& config, Findings& out) {
   check_operation_defaults(config.operation_defaults, out);
   for (const Node& node : config.nodes) {
     check_texts(node.name, "node attribute", node.attributes, out);
-    for (const auto* name : {"standby", "maintenance"}) {
+    for (const auto* name : {standby_name, "maintenance"}) {
       const auto it = node.attributes.find(name);
       if (it == node.attributes.end() || parse_bool(it->second)) continue;
       error(out, node.name, formatted("{} is not a value of {}", shown(it->second), name), "on or off");

@@ -9,6 +9,7 @@
 #include "core/base/format.hpp"
 #include "core/model/dlm.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/option_names.hpp"
 #include "core/model/options.hpp"
 #include "core/model/outcome_text.hpp"
 #include "core/model/text.hpp"
@@ -252,7 +253,7 @@ class Assessor {
     if (resource.clone->max == 0) nowhere(i, Reason::clone_max, "clone-max is 0", unset("clone-max"));
     if (!resource.is_role) return;
     if (resource.clone->promoted_max == 0) nowhere(i, Reason::clone_max, "promoted-max is 0", unset("promoted-max"));
-    if (resource.options.unpromoted) nowhere(i, Reason::disabled, "target-role is Unpromoted", unset("target-role"));
+    if (resource.options.unpromoted) nowhere(i, Reason::disabled, "target-role is Unpromoted", unset(target_role_name));
   }
 
   [[nodiscard]] std::string fatal_text(const Resource& resource) const {

@@ -9,6 +9,7 @@
 #include "core/codec/ipc_codec.hpp"
 #include "core/health/serving.hpp"
 #include "core/model/finding_codes.hpp"
+#include "core/model/option_names.hpp"
 #include "daemon/admind/time_limits.hpp"
 
 namespace duet::admind {
@@ -199,7 +200,7 @@ Result<void> RebootRun::check() {
 
 Result<std::string> RebootRun::takeover(ClusterView view) {
   for (Primitive& primitive : view.effective.primitives) {
-    if (may_stop_.contains(primitive.id)) primitive.meta["target-role"] = "Stopped";
+    if (may_stop_.contains(primitive.id)) primitive.meta[target_role_name] = "Stopped";
   }
   for (const auto& [id, count] : own_fail_counts(view)) {
     if (count > fail_counts_[id]) return fail(Errc::refused, formatted("{} has failed on {}", id, self_));

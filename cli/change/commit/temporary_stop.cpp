@@ -12,6 +12,7 @@
 #include "core/admin/admin.hpp"
 #include "core/base/format.hpp"
 #include "core/model/members.hpp"
+#include "core/model/option_names.hpp"
 #include "core/model/temporary_stop.hpp"
 
 namespace duet::cli {
@@ -24,7 +25,7 @@ constexpr Duration resume_patience = 30s;  // for a restart of duetd, or the fen
 std::optional<std::string> own_target_role(const ClusterConfig& config, const ObjectId& id) {
   const Attributes* meta = own_meta(config, id);
   if (meta == nullptr) return std::nullopt;
-  return meta->contains("target-role") ? meta->at("target-role") : "";
+  return meta->contains(target_role_name) ? meta->at(target_role_name) : "";
 }
 
 /// If another command has already stopped the resource, the role to restore is the one in that command's record.
@@ -55,9 +56,9 @@ Change disabling(Shell& shell, const ClusterView& view, const std::vector<Object
     if (only_on) {
       edits.emplace_back(AddLocation{temporary_ban(view.effective, id, *only_on)});
     } else if (own_target_role(view.effective, id) == "Stopped") {
-      meta = {{"target-role", "Stopped"}};
+      meta = {{target_role_name, "Stopped"}};
     } else {
-      meta.emplace("target-role", temporarily_stopped);
+      meta.emplace(target_role_name, temporarily_stopped);
     }
     edits.emplace_back(UpdateResource{id, {}, std::move(meta), {}});
   }

@@ -12,6 +12,7 @@
 #include "core/base/limits.hpp"
 #include "core/health/status_model.hpp"
 #include "core/model/members.hpp"
+#include "core/model/option_names.hpp"
 #include "core/model/options.hpp"
 
 namespace duet::cli {
@@ -55,7 +56,7 @@ Outcome<void> check_second_start(const ClusterView& view, const Group& group, co
   for (const ObjectId& id : group.members) {
     const ResourceOptions options = resource_options(config, *config.primitive(id));
     const auto owner_of = [&](const char* setting) { return group.meta.contains(setting) ? group.id : id; };
-    if (options.stopped) return later(id + " is disabled", "duet resource enable " + owner_of("target-role"));
+    if (options.stopped) return later(id + " is disabled", "duet resource enable " + owner_of(target_role_name));
     if (options.maintenance) {
       return later(id + " is in maintenance", "duet resource meta " + owner_of("maintenance") + " maintenance=false");
     }

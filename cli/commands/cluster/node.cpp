@@ -13,6 +13,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/model/node_attributes.hpp"
+#include "core/model/option_names.hpp"
 #include "core/model/options.hpp"
 
 namespace duet::cli {
@@ -32,7 +33,7 @@ Outcome<Exit> set_attribute(Shell& shell, const Invocation& call, const std::str
   const bool nothing = std::all_of(nodes.begin(), nodes.end(), [&](NodeId id) { return is_set(id) == !value.empty(); });
   if (nothing && !may_be_behind(*view) && !call.has("dry-run") && !call.has("wait")) return unchanged(shell);
   Change change{.body = std::vector<ConfigEdit>{SetNodeAttributes{nodes, {{name, value}}}}};
-  if (name == "standby" && !value.empty()) {
+  if (name == standby_name && !value.empty()) {
     change.goal = goal_of_node(*view, nodes);
     if (nodes.size() > 1) change.asks = Asks::everything;
   }
@@ -86,10 +87,10 @@ Outcome<Exit> show_attributes(Shell& shell, ClusterConfig config, const std::str
 }  // namespace
 
 Outcome<Exit> node_standby(Shell& shell, const Invocation& call) {
-  return set_attribute(shell, call, "standby", "on");
+  return set_attribute(shell, call, standby_name, "on");
 }
 Outcome<Exit> node_unstandby(Shell& shell, const Invocation& call) {
-  return set_attribute(shell, call, "standby", "");
+  return set_attribute(shell, call, standby_name, "");
 }
 Outcome<Exit> node_maintenance(Shell& shell, const Invocation& call) {
   return set_attribute(shell, call, "maintenance", "on");

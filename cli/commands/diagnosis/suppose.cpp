@@ -9,6 +9,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
+#include "core/model/option_names.hpp"
 #include "core/model/stateless.hpp"
 #include "core/policy/favoured.hpp"
 #include "core/policy/forecast.hpp"
@@ -145,7 +146,7 @@ class Supposition {
     }
     if (option == "standby") {
       for (auto& item : config_.nodes) {
-        if (item.id == node) item.attributes["standby"] = "on";
+        if (item.id == node) item.attributes[standby_name] = "on";
       }
     } else if (lose(state_, node)) {
       if (cluster_options(config_).stonith_enabled)

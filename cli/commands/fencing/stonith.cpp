@@ -24,6 +24,7 @@
 #include "core/fencing/device_parameters.hpp"
 #include "core/health/status_parts.hpp"
 #include "core/model/fence_cover.hpp"
+#include "core/model/option_names.hpp"
 #include "status/status_json.hpp"
 
 namespace duet::cli {
@@ -65,7 +66,7 @@ Outcome<FenceDevice> build_device(Shell& shell, const Invocation& call, const Cl
   device.parameters = std::move(words.parameters);
   device.operations = std::move(operations);
   device.meta = std::move(words.meta);
-  if (call.has("disabled")) device.meta["target-role"] = "Stopped";
+  if (call.has("disabled")) device.meta[target_role_name] = "Stopped";
   return device;
 }
 
@@ -184,7 +185,7 @@ Outcome<Exit> set_role(Shell& shell, const Invocation& call, const std::string& 
   std::vector<ConfigEdit> edits;
   for (const auto& id : call.args) {
     DUET_TRY(need(view->effective, id, Wanted::device));
-    edits.emplace_back(UpdateResource{id, {}, {{"target-role", role}}, {}});
+    edits.emplace_back(UpdateResource{id, {}, {{target_role_name, role}}, {}});
   }
   return submit(shell, call, {.body = std::move(edits), .asks = Asks::for_device});
 }

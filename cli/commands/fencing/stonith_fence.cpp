@@ -25,6 +25,7 @@
 #include "core/message/cut_off.hpp"
 #include "core/model/fence_cover.hpp"
 #include "core/model/finding_codes.hpp"
+#include "core/model/option_names.hpp"
 #include "core/model/text.hpp"
 #include "status/status_json.hpp"
 #include "status/time_text.hpp"
@@ -279,7 +280,7 @@ Outcome<Exit> level_add(Shell& shell, const Invocation& call) {
     const Node& node = *config.node(target);
     for (const ObjectId& id : devices) {
       FenceDevice device = *config.device(id);
-      device.meta.erase("target-role");
+      device.meta.erase(target_role_name);
       if (device_covers(device, node)) continue;
       found.flaw(Check::device,
                  {.what = formatted("{} cannot fence {}, so this level would never be used", id, node.name),

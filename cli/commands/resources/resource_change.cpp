@@ -21,6 +21,7 @@
 #include "core/model/members.hpp"
 #include "core/model/node_attributes.hpp"
 #include "core/model/operating_state.hpp"
+#include "core/model/option_names.hpp"
 #include "core/model/options.hpp"
 #include "core/model/ties.hpp"
 
@@ -62,7 +63,7 @@ void warn_if_overridden(Shell& shell, const Invocation& call, const ClusterConfi
     const Primitive& primitive = *after.primitive(id);
     const Group* group = after.group_of(id);
     if (reached(resource_options(after, primitive))) continue;
-    if (name == "target-role" && group != nullptr && is_disabled(*group)) continue;  // resource_enable() says so
+    if (name == target_role_name && group != nullptr && is_disabled(*group)) continue;  // resource_enable() says so
     std::string source = "the resource defaults";
     std::string command = "duet resource defaults update";
     const Clone* clone = after.clone_around(id);
@@ -90,7 +91,7 @@ Outcome<Exit> set_meta(Shell& shell, const Invocation& call, const std::string& 
     edits.emplace_back(UpdateResource{id == clone->id ? clone->child : clone->id, {}, {{name, value}}, {}});
   }
   Goal goal = goal_of_all(config, call.args);
-  goal.stopped = name == "target-role" && value == "Stopped";
+  goal.stopped = name == target_role_name && value == "Stopped";
   warn_if_overridden(shell, call, config, edits, name,
                      [&](const ResourceOptions& options) { return options.stopped == goal.stopped; });
   return submit(shell, call, {.body = std::move(edits), .goal = std::move(goal)});
@@ -207,17 +208,17 @@ Outcome<Exit> resource_enable(Shell& shell, const Invocation& call) {
                  formatted("duet resource enable {}", group->id));
     }
   }
-  return set_meta(shell, with_tagged(shell, call), "target-role", "");
+  return set_meta(shell, with_tagged(shell, call), target_role_name, "");
 }
 
 Outcome<Exit> resource_disable(Shell& shell, const Invocation& call) {
-  return set_meta(shell, with_tagged(shell, call), "target-role", "Stopped");
+  return set_meta(shell, with_tagged(shell, call), target_role_name, "Stopped");
 }
 
 Outcome<Exit> resource_safe_disable(Shell& shell, const Invocation& call) {
   Invocation safe = with_tagged(shell, call);
   safe.options.emplace_back("safe", "");
-  return set_meta(shell, safe, "target-role", "Stopped");
+  return set_meta(shell, safe, target_role_name, "Stopped");
 }
 
 Outcome<Exit> resource_delete(Shell& shell, const Invocation& call) {

@@ -24,6 +24,7 @@
 #include "core/model/clone.hpp"
 #include "core/model/group_order.hpp"
 #include "core/model/members.hpp"
+#include "core/model/option_names.hpp"
 #include "core/model/options.hpp"
 #include "core/model/stateless.hpp"
 
@@ -142,7 +143,7 @@ Outcome<Primitive> build_primitive(Shell& shell, const Invocation& call, const C
   primitive.parameters = words.parameters;
   primitive.meta = with_stateless_mark(view.effective, words.meta);
   drop_empty(primitive.meta);
-  if (call.has("disabled") && !clone) primitive.meta["target-role"] = "Stopped";
+  if (call.has("disabled") && !clone) primitive.meta[target_role_name] = "Stopped";
   return primitive;
 }
 
@@ -176,7 +177,7 @@ Outcome<std::optional<Clone>> wanted_clone(const Invocation& call, ResourceWords
   if (!words.clone && call.has("clone")) words.clone.emplace();
   if (!words.clone) return std::optional<Clone>{};
   auto clone = DUET_TRY(clone_from(*words.clone, call.args[0], words.meta));
-  if (call.has("disabled")) clone.meta["target-role"] = "Stopped";
+  if (call.has("disabled")) clone.meta[target_role_name] = "Stopped";
   return std::optional{std::move(clone)};
 }
 

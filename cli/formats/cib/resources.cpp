@@ -12,6 +12,7 @@
 #include "core/model/group_order.hpp"
 #include "core/model/known_agents.hpp"
 #include "core/model/members.hpp"
+#include "core/model/option_names.hpp"
 #include "core/model/option_tables.hpp"
 #include "core/model/options.hpp"
 #include "core/model/text.hpp"
@@ -171,18 +172,19 @@ void hand_down_target_role(CibReading& reading, const XmlElement& element, Attri
                            const std::vector<ObjectId>& children) {
   ClusterConfig& config = reading.cib.config;
   const auto rank = [](const Attributes& values) {
-    const std::string role = values.contains("target-role") ? ascii_lower(values.at("target-role")) : "stopped";
+    const std::string role = values.contains(target_role_name) ? ascii_lower(values.at(target_role_name)) : "stopped";
     return role == "stopped" ? 0 : parse_role(role) == ResourceRole::unpromoted ? 1 : 2;
   };
   const auto is_higher = [&](const ObjectId& id) { return rank(meta_of_child(config, id)) > rank(meta); };
   const auto overrides = [&](const ObjectId& id) {
     return is_higher(id) || std::ranges::any_of(primitives_of(config, id), is_higher);
   };
-  if (!meta.contains("target-role") || std::ranges::none_of(children, overrides)) return;
-  const std::string role = meta.extract("target-role").mapped();
+  if (!meta.contains(target_role_name) || std::ranges::none_of(children, overrides)) return;
+  const std::string role = meta.extract(target_role_name).mapped();
   for (const ObjectId& id : children) {
-    if (meta_of_child(config, id).contains("target-role")) continue;
-    for (const ObjectId& member : primitives_of(config, id)) meta_of_child(config, member).emplace("target-role", role);
+    if (meta_of_child(config, id).contains(target_role_name)) continue;
+    for (const ObjectId& member : primitives_of(config, id))
+      meta_of_child(config, member).emplace(target_role_name, role);
   }
   reading.note(Fate::carried_over, element, "its target-role goes to the members that have none of their own");
 }
@@ -204,7 +206,7 @@ bool read_cib_container(CibReading& reading, const XmlElement& element, Attribut
   std::vector<ObjectId> children = read_cib_children(reading, element, parameters);
   for (std::size_t i = devices; i < config.devices.size(); ++i) {
     reading.note(Fate::no_effect, element, formatted("the fence device {} is taken out of it", config.devices[i].id));
-    if (meta.contains("target-role")) config.devices[i].meta.emplace("target-role", meta["target-role"]);
+    if (meta.contains(target_role_name)) config.devices[i].meta.emplace(target_role_name, meta[target_role_name]);
     if (children.empty()) reading.stands_for[element["id"]].push_back(config.devices[i].id);
   }
   if (children.empty()) {

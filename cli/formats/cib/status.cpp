@@ -8,6 +8,7 @@
 #include "cli/words/lookup.hpp"
 #include "core/base/format.hpp"
 #include "core/model/node_attributes.hpp"
+#include "core/model/option_names.hpp"
 #include "core/policy/forecast.hpp"
 
 namespace duet::cli {
@@ -59,7 +60,7 @@ void enter_attributes(ClusterView& view, Node& node, const Attributes& attribute
   NodeState& state = view.state.nodes[node.id];
   state.leaving = is_set(attributes, "shutdown");
   for (const auto& [name, value] : attributes) {
-    if (name == "standby" || name == "maintenance") {
+    if (name == standby_name || name == "maintenance") {
       node.attributes[name] = is_up(value) ? "on" : "off";
     } else {
       merge_attribute(view.state,

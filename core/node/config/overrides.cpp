@@ -8,6 +8,7 @@
 #include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/codec/stream_codec.hpp"
+#include "core/model/option_names.hpp"
 #include "core/replica/membership.hpp"
 
 namespace duet::node {
@@ -20,13 +21,13 @@ bool is_emergency(const ConfigEdit& edit, const ClusterConfig& config, NodeId se
   if (const auto* update = std::get_if<UpdateResource>(&edit); update != nullptr) {
     if (config.device(update->id) != nullptr) return true;
     const bool only_role = update->parameters.empty() && update->operations.empty() && update->meta.size() == 1;
-    const auto role = update->meta.find("target-role");
+    const auto role = update->meta.find(target_role_name);
     return only_role && role != update->meta.end() && role->second == "Stopped";
   }
   if (const auto* node = std::get_if<SetNodeAttributes>(&edit); node != nullptr) {
     if (node->nodes != std::vector<NodeId>{self}) return false;
     return std::all_of(node->values.begin(), node->values.end(),
-                       [](const auto& value) { return value.first == "standby" || value.first == "maintenance"; });
+                       [](const auto& value) { return value.first == standby_name || value.first == "maintenance"; });
   }
   return std::holds_alternative<CreateDevice>(edit) || std::holds_alternative<AddLevel>(edit) ||
          std::holds_alternative<DeleteLevels>(edit);

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "core/base/format.hpp"
+#include "core/model/option_names.hpp"
 
 namespace duet::node {
 
@@ -19,7 +20,7 @@ const SetNodeAttributes* standby_edit(const AdminRequest& request) {
       request.verdict != Verdict::none)
     return nullptr;
   const auto* edit = std::get_if<SetNodeAttributes>(&edits->front());
-  return edit != nullptr && edit->values.size() == 1 && edit->values.contains("standby") ? edit : nullptr;
+  return edit != nullptr && edit->values.size() == 1 && edit->values.contains(standby_name) ? edit : nullptr;
 }
 
 std::optional<NodeId> member_without_store(const ClusterState& state) {
@@ -72,7 +73,7 @@ void ProvisionalStandby::apply(StateWriter& writer, NodeId origin, const Propose
 void ProvisionalStandby::yield_to(StateWriter& writer, const std::vector<ConfigEdit>& edits) {
   for (const ConfigEdit& one : edits) {
     const auto* edit = std::get_if<SetNodeAttributes>(&one);
-    if (edit == nullptr || !edit->values.contains("standby") || state_.prepared) continue;
+    if (edit == nullptr || !edit->values.contains(standby_name) || state_.prepared) continue;
     for (const NodeId id : edit->nodes) {
       if (state_.node(id).provisional_standby != !node_options({id, {}, edit->values}).standby) continue;
       writer.set_provisional_standby(id, std::nullopt);
@@ -99,7 +100,7 @@ void ProvisionalStandby::poll() {
     const bool standby = *node.provisional_standby;
     requests_.propose_unattended(
         formatted("node {} {} (given while it could not be stored)", standby ? "standby" : "unstandby", name_of(id)),
-        {SetNodeAttributes{{id}, {{"standby", standby ? "on" : ""}}}}, Verdict::none);
+        {SetNodeAttributes{{id}, {{standby_name, standby ? "on" : ""}}}}, Verdict::none);
     next_proposal_ = now() + standby_commit_retry;
   }
 }

@@ -4,6 +4,7 @@
 
 #include "core/base/duration_text.hpp"
 #include "core/base/format.hpp"
+#include "core/model/option_names.hpp"
 #include "core/node/config/commits.hpp"
 
 namespace duet::node {
@@ -35,8 +36,8 @@ void TrialRollback::take_back(const Unconfirmed& change) {
   std::string names;
   for (const ObjectId& id : running) {
     const Attributes& meta = config_.committed().primitive(id)->meta;
-    if (const auto role = meta.find("target-role"); role != meta.end() && role->second == "Stopped") continue;
-    stops.emplace_back(UpdateResource{id, {}, {{"target-role", "Stopped"}}, {}});
+    if (const auto role = meta.find(target_role_name); role != meta.end() && role->second == "Stopped") continue;
+    stops.emplace_back(UpdateResource{id, {}, {{target_role_name, "Stopped"}}, {}});
     names += ' ' + id;
   }
   if (stops.empty()) return;

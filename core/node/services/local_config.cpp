@@ -8,6 +8,7 @@
 #include "core/base/format.hpp"
 #include "core/base/mutant.hpp"
 #include "core/model/dlm.hpp"
+#include "core/model/option_names.hpp"
 #include "core/replica/membership.hpp"
 
 namespace duet::node {
@@ -57,8 +58,8 @@ void LocalConfig::refresh() {
   if (const Node* own = effective_.node(step_.identity().id)) step_.set_node_name(own->name);
   for (Node& node : effective_.nodes) {
     const auto& standby = state_.node(node.id).provisional_standby;
-    if (standby) node.attributes.erase("standby");
-    if (standby.value_or(false)) node.attributes["standby"] = "on";
+    if (standby) node.attributes.erase(standby_name);
+    if (standby.value_or(false)) node.attributes[standby_name] = "on";
   }
   for (const AdminRequest& request : overrides_) {
     const auto* edits = std::get_if<std::vector<ConfigEdit>>(&request.body);
