@@ -42,70 +42,8 @@ bool is_status(const Invocation& call) {
   return call.command != nullptr && call.command->words == "status";
 }
 
-/// Commands about the configuration, which a file has; the others look at what runs or act on it.
-bool works_on_file(const Invocation& call) {
-  constexpr auto words = std::to_array<std::string_view>({"config",
-                                                          "export",
-                                                          "cluster cib",
-                                                          "resource",
-                                                          "resource status",
-                                                          "stonith",
-                                                          "stonith status",
-                                                          "resource config",
-                                                          "resource create",
-                                                          "resource update",
-                                                          "resource meta",
-                                                          "resource delete",
-                                                          "resource enable",
-                                                          "resource clone",
-                                                          "resource promotable",
-                                                          "resource master",
-                                                          "resource unclone",
-                                                          "resource disable",
-                                                          "resource ban",
-                                                          "resource clear",
-                                                          "resource manage",
-                                                          "resource unmanage",
-                                                          "resource group",
-                                                          "resource group add",
-                                                          "resource group delete",
-                                                          "resource op add",
-                                                          "resource op delete",
-                                                          "resource op defaults",
-                                                          "resource defaults",
-                                                          "resource relations",
-                                                          "resource move-with-constraint",
-                                                          "node standby",
-                                                          "node unstandby",
-                                                          "node maintenance",
-                                                          "node unmaintenance",
-                                                          "node attribute",
-                                                          "node utilization",
-                                                          "resource utilization",
-                                                          "stonith config",
-                                                          "stonith create",
-                                                          "stonith update",
-                                                          "stonith meta",
-                                                          "stonith delete",
-                                                          "stonith enable",
-                                                          "stonith disable",
-                                                          "verify"});
-  const std::string_view name = call.command == nullptr ? std::string_view{} : call.command->words;
-  return std::ranges::contains(words, name) || name.starts_with("constraint") || name.starts_with("property") ||
-         name.starts_with("tag") || name.starts_with("stonith level") ||
-         (name.starts_with("alert") && name != "alert test");
-}
-
-bool works_on_corosync_conf(const Invocation& call) {
-  const std::string_view name = call.command == nullptr ? std::string_view{} : call.command->words;
-  return name.starts_with("cluster config") || name.starts_with("cluster link") || name == "cluster rename" ||
-         name == "cluster corosync" || name == "quorum" || name == "quorum update";
-}
-
-/// For these the file is what is asked for, not what is worked on.
-bool asks_for_file(const Invocation& call) {
-  const std::string_view name = call.command == nullptr ? std::string_view{} : call.command->words;
-  return name == "apply" || name == "simulate" || name == "diff";
+WorksOn works_on(const Invocation& call) {
+  return call.command == nullptr ? WorksOn::other : call.command->works_on;
 }
 
 Outcome<void> use_file(Shell& shell, const Invocation& call) {
@@ -114,7 +52,7 @@ Outcome<void> use_file(Shell& shell, const Invocation& call) {
     return usage_failure("Cannot use '-f' together with '--safe'", "a file has no running resources");
   }
   if (call.has("confirm-within")) return usage_failure("Cannot use '-f' together with '--confirm-within'");
-  if (!works_on_file(call)) {
+  if (works_on(call) != WorksOn::configuration) {
     return usage_failure(formatted("'{}' does not work on a file", call.words),
                          "-f is for commands that read or change the configuration");
   }
@@ -172,21 +110,18 @@ Outcome<void> apply_options(Shell& shell, const Invocation& call) {
   }
   DUET_TRY(wait_limit(call));
   DUET_TRY(need_known_checks(call));
-  if (call.has("corosync_conf") && !works_on_corosync_conf(call)) {
+  if (call.has("corosync_conf") && works_on(call) != WorksOn::corosync_conf) {
     return usage_failure(formatted("'{}' does not work on a corosync.conf", call.words),
                          "--corosync_conf is for 'cluster config', 'cluster link', 'cluster rename' and 'quorum'");
   }
-  if (call.has("file") && !call.has("help") && !asks_for_file(call)) return use_file(shell, call);
+  if (call.has("file") && !call.has("help") && works_on(call) != WorksOn::given_file) return use_file(shell, call);
   return {};
 }
 
 /// Changes of the configuration and of resources. Not those that start or stop a node, or do without the peer.
 bool needs_both_nodes(const Invocation& call) {
-  constexpr auto others = std::to_array<std::string_view>(
-      {"apply", "cluster cib-push", "config restore", "rollback", "stonith cleanup", "stonith refresh"});
-  const std::string_view name = call.command->words;
-  if (call.command->kind != Kind::change || name.starts_with("resource debug-")) return false;
-  return works_on_file(call) || name.starts_with("resource ") || std::ranges::contains(others, name);
+  return call.command->kind == Kind::change && works_on(call) != WorksOn::other &&
+         works_on(call) != WorksOn::corosync_conf;
 }
 
 /// Scripts make a change in the line after the start. It waits here, so that its checks see the whole cluster too.

@@ -22,6 +22,15 @@ enum class Kind : std::uint8_t {
   later,   ///< known to administrators, comes in a later version: answers so and ends with 64
 };
 
+/// What a command reads or changes, and so what -f and --corosync_conf mean for it.
+enum class WorksOn : std::uint8_t {
+  other,           ///< machines, or what runs on them; it takes neither option
+  configuration,   ///< that of the cluster, or with -f that of a file
+  live_resources,  ///< the resources or the configuration of a running cluster, never a file
+  given_file,      ///< for it, -f names what is asked for
+  corosync_conf,   ///< that of the cluster, or with --corosync_conf another
+};
+
 /// All texts are constants: the table costs nothing at start.
 struct Command {
   std::string_view words = {};     ///< "resource group add"
@@ -33,6 +42,7 @@ struct Command {
   std::string_view exits = {};     ///< meaning of exit codes beyond 0
   std::string_view see = {};
   Kind kind = Kind::read;
+  WorksOn works_on = WorksOn::other;
   /// Common options whose promise it cannot keep, and which it therefore refuses; separated by blanks.
   std::string_view lacks = {};
   bool json = false;  ///< shows something, also as --output-format=json
