@@ -8,11 +8,11 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from benchmarks.bench import Bench, PacemakerPair
 from harness.roles import wait_promoted
 from harness.runner import ROOT, expect
 from harness.watch import Watch
 from lab import debs
-from lab.bench import Bench, PacemakerPair
 from lab.database import AGENTS_PATH, Database, Writer
 
 

@@ -5,9 +5,9 @@ import re
 from collections import defaultdict
 from pathlib import Path
 
+from benchmarks.bench import PacemakerPair
 from harness.runner import ROOT, expect
 from lab import debs, rootfs
-from lab.bench import PacemakerPair
 from lab.database import AGENTS_PATH
 
 PROGRAM = r"\b(?:attrd_updater|cibadmin|crmadmin|stonith_admin|crm_(?:attribute|master|mon|node|resource|simulate" \

@@ -15,6 +15,6 @@ a network namespace and a mount namespace of its own, so that several labs and t
     watch       both around a piece of a test                    example    the files of examples/haproxy-pair
     machine     nodes that are virtual machines          bootable    their disk image and initial RAM disk
     answers     who answers for the address, by ARP               host       one of two hosts, and its faults
-    demo        the commands of tools/demo                       bench      side by side with Pacemaker
+    demo        the commands of tools/demo
     prerequisites   what this machine lacks for the build and for nodes
 """

@@ -19,10 +19,9 @@ _INSPECT_THE_MANUAL = ("test_92_packages", "test_92_rpms")  # in the packages; t
 
 
 def reads(preset: str) -> tuple[str, ...]:
-    """The inputs that all tests on real nodes share. The modules of the benchmarks count where they are imported."""
+    """The inputs that all tests on real nodes share."""
     return (*inputs.PRODUCT, f"build/{preset}/tests/checker/duet-check", "tests/e2e/run", "tests/e2e/*/*",
-            "tools/packages.txt", "tools/lab/*", "!tools/lab/*bench.py", "!tools/lab/decisions.py",
-            "!tools/lab/everyday_faults.py")
+            "tools/packages.txt", "tools/lab/*")
 
 
 def file_reads(file: str, preset: str) -> tuple[str, ...]:

@@ -6,14 +6,16 @@ import time
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
-from . import fencehost, hosts_bench, network
+from lab import fencehost, network
+from lab.journal import Journal
+from lab.lab import Lab
+from lab.node import Node
+from lab.settings import LabError
+from lab.watch import Watch
+
+from . import hosts_bench
 from .bench import Bench
 from .everyday_bench import FAILED, await_advertisement, note_outage, returns
-from .journal import Journal
-from .lab import Lab
-from .node import Node
-from .settings import LabError
-from .watch import Watch
 
 STATELESS = "requires=nothing"
 

@@ -6,10 +6,10 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from . import fencehost, hypervisor, procs
-from .lab import Lab
-from .node import Node
-from .settings import BACKENDS, PREFIX, VIP
+from lab import fencehost, hypervisor, procs
+from lab.lab import Lab
+from lab.node import Node
+from lab.settings import BACKENDS, PREFIX, VIP
 
 CONFIG = "/etc/haproxy/haproxy.cfg"
 PASSING = 8  # seconds; longer than either manager needs to react

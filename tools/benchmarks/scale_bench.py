@@ -5,10 +5,11 @@ import json
 import os
 import time
 
+from lab.journal import Journal
+from lab.node import Node
+from lab.settings import LabError
+
 from .bench import Bench
-from .journal import Journal
-from .node import Node
-from .settings import LabError
 
 ADDED = 997  # resources; the address, haproxy and the fence device make 1,000
 _DUETD = "/proc/$(systemctl show -P MainPID duetd)"

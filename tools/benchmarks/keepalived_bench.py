@@ -4,13 +4,14 @@
 import time
 from collections.abc import Callable
 
-from . import example, procs
+from lab import example, procs
+from lab.journal import Journal
+from lab.lab import Lab
+from lab.node import Node
+from lab.settings import PREFIX, VIP
+from lab.watch import Watch
+
 from .bench import Bench
-from .journal import Journal
-from .lab import Lab
-from .node import Node
-from .settings import PREFIX, VIP
-from .watch import Watch
 
 # The usual configuration: VRRP version 2, an advertisement every second, priorities 101 and 100.
 CONF = """vrrp_instance web {{

@@ -5,11 +5,12 @@ import statistics
 import time
 from typing import Callable
 
-from . import example
+from lab import example
+from lab.database import AGENTS_PATH, Database, Writer
+from lab.journal import Journal
+from lab.node import Node
+
 from .bench import ADDRESS, Bench
-from .database import AGENTS_PATH, Database, Writer
-from .journal import Journal
-from .node import Node
 
 _MONITOR = 15  # seconds; the interval of the example's monitor of the primary
 _CALLS = ("crm_node -n", "crm_node --partition", "crm_resource --resource db --meta --get-parameter notify",

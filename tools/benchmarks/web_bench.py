@@ -3,10 +3,11 @@
 
 import time
 
-from . import procs, web, web_load
+from lab import procs, web, web_load
+from lab.node import Node
+from lab.settings import LabError
+
 from .bench import Bench
-from .node import Node
-from .settings import LabError
 
 NAMES = ("web_takeover", "web_scrape", "web_memory", "web_crowd")
 RESOURCES = 100

@@ -4,7 +4,7 @@
 import json
 import os
 
-from . import build, procs
+from lab import build, procs
 
 
 def measure(rounds, tell):

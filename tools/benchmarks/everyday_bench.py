@@ -8,14 +8,15 @@ import time
 from collections.abc import Sequence
 from pathlib import Path
 
-from . import example, fencehost, network, procs
+from lab import example, fencehost, network, procs
+from lab.journal import Journal
+from lab.node import Node
+from lab.settings import PREFIX, VIP, LabError
+from lab.watch import Seen, Watch
+
 from .bench import CHECK, Bench
 from .everyday_faults import CONFIG, FAULTS, Fault, Scene
-from .journal import Journal
 from .keepalived_bench import CONF
-from .node import Node
-from .settings import PREFIX, VIP, LabError
-from .watch import Seen, Watch
 
 LIMIT = 30  # seconds for the service to return by itself
 FAILED = "ERROR"  # a remark that makes tools/bench exit with 1

@@ -1,10 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
 """The outage after a kernel crash of the active node, on virtual machines."""
 
+from lab.crash_setups import DEVICE, KDUMP, NO_DEVICE, in_turn
+from lab.journal import Journal
+from lab.machine import Machine
+
 from .bench import Bench
-from .crash_setups import DEVICE, KDUMP, NO_DEVICE, in_turn
-from .journal import Journal
-from .machine import Machine
 
 
 def kernel_crash(bench: Bench, journal: Journal, build_dir: str, rounds: int) -> None:

@@ -8,12 +8,13 @@ import subprocess
 import time
 from collections.abc import Sequence
 
-from . import network, procs
+from lab import network, procs
+from lab.journal import Journal
+from lab.node import Node
+from lab.settings import PREFIX, LabError
+from lab.watch import Watch
+
 from .bench import Bench
-from .journal import Journal
-from .node import Node
-from .settings import PREFIX, LabError
-from .watch import Watch
 
 ADDRESSES = [f"10.77.0.{number}" for number in range(101, 201)]
 GROUPS = {"100 addresses, unordered": "ordered=false", "100 addresses, ordered": "ordered="}

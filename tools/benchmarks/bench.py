@@ -7,12 +7,12 @@ import os
 import statistics
 import time
 
-from . import build, commands, debs, example, procs, released
-from .journal import Journal
-from .node import Node
-from .settings import NODES, VIP, LabError
-from .waiting import WaitingClients
-from .watch import Watch
+from lab import build, commands, debs, example, procs, released
+from lab.journal import Journal
+from lab.node import Node
+from lab.settings import NODES, VIP, LabError
+from lab.waiting import WaitingClients
+from lab.watch import Watch
 
 PUPPET = "/usr/lib/ocf/resource.d/labtest/Puppet"  # a test agent that is slow or fails on demand
 

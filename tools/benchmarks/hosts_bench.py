@@ -4,12 +4,13 @@
 import json
 import os
 
-from . import fencehost
+from lab import fencehost
+from lab.journal import Journal
+from lab.lab import Lab
+from lab.node import Node
+from lab.settings import LabError
+
 from .bench import Bench
-from .journal import Journal
-from .lab import Lab
-from .node import Node
-from .settings import LabError
 
 FAULTS = {"power cut": Node.crash, "cable pulled": Node.unplug, "frozen": Node.freeze}
 DELAY = "5s"  # Duet's default
