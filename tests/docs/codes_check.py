@@ -30,17 +30,18 @@ A cause that the reason of a stopped service quotes, such as a lost node, is not
 
 def advice_faults(codes):
     """Compares the codes with the tables of advice_cases.py. Importing that file would need the lab."""
-    text = (ROOT / "tests/e2e/advice_cases.py").read_text(encoding="utf-8")
+    text = (ROOT / "tests/e2e/diagnosis/advice_cases.py").read_text(encoding="utf-8")
     tables = {node.targets[0].id: eval(ast.unparse(node.value), {}) for node in ast.parse(text).body
               if isinstance(node, ast.Assign) and getattr(node.targets[0], "id", "") in ("ELSEWHERE", "UNTRIED")}
     listed = [*set(re.findall(r'\bCase\("(\w+)"', text)), *tables["ELSEWHERE"], *tables["UNTRIED"]]
-    faults = [f"{code} must be in exactly one table of tests/e2e/advice_cases.py"
+    faults = [f"{code} must be in exactly one table of tests/e2e/diagnosis/advice_cases.py"
               for code in sorted(codes) if listed.count(code) != 1]
-    faults += [f"tests/e2e/advice_cases.py names {code}, which is no code" for code in listed if code not in codes]
+    faults += [f"tests/e2e/diagnosis/advice_cases.py names {code}, which is no code"
+               for code in listed if code not in codes]
     for test in tables["ELSEWHERE"].values():
         file, name = test.split(".")
         if f"\ndef {name}(" not in (ROOT / f"tests/e2e/{file}.py").read_text(encoding="utf-8"):
-            faults.append(f"tests/e2e/advice_cases.py names {test}, which is no test")
+            faults.append(f"tests/e2e/diagnosis/advice_cases.py names {test}, which is no test")
     return faults
 
 

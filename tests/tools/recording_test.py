@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The animated SVG of tools/record-demo. tests/e2e/test_95_readme.py runs the whole script."""
+"""The animated SVG of tools/record-demo. tests/e2e/setup/test_readme.py runs the whole script."""
 
 import re
 import unittest

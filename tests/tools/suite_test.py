@@ -93,7 +93,8 @@ class Modes(unittest.TestCase):
         self.assertEqual(self.end_to_end_tests("release"), self.all_tests - on_demand)
         emulated = {test for test in self.all_tests if getattr(test[2], "vm", False)}
         long = {test for test in self.all_tests if getattr(test[2], "long", False)}
-        other_builds = {test for test in self.all_tests if test[0] in ("test_92_upgrade", "test_96_debian13")}
+        other_builds = {test for test in self.all_tests
+                        if test[0] in ("packages/test_upgrade", "packages/test_debian13")}
         self.assertEqual(self.end_to_end_tests("vm"), emulated - long)
         self.assertEqual(self.end_to_end_tests("full"), self.all_tests - emulated - long - other_builds)
 
@@ -280,7 +281,8 @@ class InputsOfThisCheckout(unittest.TestCase):
             raise unittest.SkipTest("no git checkout, so no pass is recorded")
         reads = {part.name: part.reads for stage in modes.MODES["release"].stages(NO_PASSES)
                  for part in (*stage.parts, *stage.beside) if part.reads}
-        cls.files = {"test_05_newcomer", "test_40_power", "test_88_automation", "test_92_packages", "test_95_readme"}
+        cls.files = {"setup/test_newcomer", "failover/test_power", "compatibility/test_automation",
+                     "packages/test_debs", "setup/test_readme", "monitoring/test_prometheus"}
         reads |= {file: real_nodes.file_reads(file, "release") for file in cls.files}
         cls.inputs = {name: inputs.files(ROOT, checkout, patterns) for name, patterns in reads.items()}
         cls.simulated = {name for name, patterns in reads.items() if "build/gate/tests/sim/duet-sim" in patterns}
@@ -295,28 +297,29 @@ class InputsOfThisCheckout(unittest.TestCase):
                              "tools/lab/node.py": self.files, "tests/e2e/harness/cluster.py": self.files,
                              "tests/e2e/agents/Puppet": self.files, "tools/packages.txt": self.files,
                              "tools/suite/real_nodes.py": self.files,
-                             "docs/fencing.md": {"test_92_packages"}, "docs/man/duet.8.scd": {"test_92_packages"},
-                             "tests/e2e/manifest.txt": {"test_92_packages"},
-                             "docs/install.md": {"test_92_packages", "test_05_newcomer"},
-                             "docs/tutorial.md": {"test_92_packages", "test_95_readme"},
-                             "examples/ansible/README.md": {"test_92_packages", "test_88_automation"},
-                             "tools/demo": {"test_05_newcomer", "test_95_readme"},
-                             "tests/golden/cli/cluster/setup.txt": {"test_05_newcomer"},
-                             "tests/e2e/test_40_power.py": {"test_40_power"},
+                             "docs/fencing.md": {"packages/test_debs"}, "docs/man/duet.8.scd": {"packages/test_debs"},
+                             "tests/e2e/packages/manifest.txt": {"packages/test_debs"},
+                             "docs/install.md": {"packages/test_debs", "setup/test_newcomer"},
+                             "docs/tutorial.md": {"packages/test_debs", "setup/test_readme"},
+                             "examples/ansible/README.md": {"packages/test_debs", "compatibility/test_automation"},
+                             "tools/demo": {"setup/test_newcomer", "setup/test_readme"},
+                             "tests/golden/cli/cluster/setup.txt": {"setup/test_newcomer"},
+                             "tests/e2e/monitoring/rules_test.yml": {"monitoring/test_prometheus"},
+                             "tests/e2e/failover/test_power.py": {"failover/test_power"},
                              "tests/unit/cli/schema_test.cpp": set(), "tools/suite/lint.py": set()}.items():
             self.assertEqual(self.voided_by(path) & self.files, voided, path)
 
     def test_the_simulator_depends_neither_on_the_command_line_nor_on_real_nodes(self):
         simulated = self.simulated - {"mutants"} | {"simulator"}  # unit tests find some mutants
         self.assertLessEqual({"fresh seeds", "campaign of storms", "fixed seeds", "each fault"}, simulated)
-        for path in ("cli/main.cpp", "tests/e2e/test_40_power.py", "docs/fencing.md"):
+        for path in ("cli/main.cpp", "tests/e2e/failover/test_power.py", "docs/fencing.md"):
             self.assertEqual(self.voided_by(path) & simulated, set(), path)
         self.assertIn("simulator", self.voided_by("docs/tutorial.md"))
 
     def test_other_compilers_depend_on_the_sources(self):
         builds = {modes.DEBIAN_13_BUILD, "build with the libraries of RHEL 9", "build file by file"}
         self.assertLessEqual(builds, self.voided_by("proto/state.proto"))
-        self.assertEqual(builds & self.voided_by("tests/e2e/test_40_power.py"), set())
+        self.assertEqual(builds & self.voided_by("tests/e2e/failover/test_power.py"), set())
 
 
 class Changed(unittest.TestCase):

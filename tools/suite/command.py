@@ -90,7 +90,7 @@ def capture(argv: list[str], cwd: str, timeout: float) -> tuple[int, str]:
 def run(name, argv, timeout):
     """Runs argv in the checkout. Everything that it starts ends with it at the limit of `timeout` seconds."""
     os.makedirs(LOGS, exist_ok=True)
-    log_path = os.path.join(LOGS, name.replace(" ", "-") + ".log")
+    log_path = os.path.join(LOGS, name.replace(" ", "-").replace("/", "-") + ".log")
     with open(log_path, "w", encoding="utf-8", buffering=1) as log:  # by lines: people follow it
         log.write(f"$ {' '.join(argv)}\n")
         child = _start(argv, ROOT)

@@ -14,14 +14,15 @@ from .passes import Passes
 
 _FAILURES = re.compile(r"^FAIL  (.*(?:\n      .*)*)", re.MULTILINE)
 _FILE_SECONDS = {"vm": 10800, "long": 10800}  # timeouts per file, only meant to end a hang
+_LISTED_FILES = re.compile(r"^([\w/]+)\.test_\w+: ", re.MULTILINE)  # of tests/e2e/run --list, once for each test
 _SECOND_TRIES = re.compile(r"^AGAIN (\S+): (.*)$", re.MULTILINE)
-_INSPECT_THE_MANUAL = ("test_92_packages", "test_92_rpms")  # in the packages; the nodes do not unpack it
+_INSPECT_THE_MANUAL = ("packages/test_debs", "packages/test_rpms")  # in the packages; the nodes do not unpack it
 
 
 def reads(preset: str) -> tuple[str, ...]:
     """The inputs that all tests on real nodes share."""
-    return (*inputs.PRODUCT, f"build/{preset}/tests/checker/duet-check", "tests/e2e/run", "tests/e2e/*/*",
-            "tools/packages.txt", "tools/lab/*")
+    return (*inputs.PRODUCT, f"build/{preset}/tests/checker/duet-check", "tests/e2e/run", "tests/e2e/harness/*",
+            "tests/e2e/agents/*", "tools/packages.txt", "tools/lab/*")
 
 
 def file_reads(file: str, preset: str) -> tuple[str, ...]:
@@ -48,13 +49,13 @@ def _runner(preset: str) -> list[str]:
 
 def rpms_on_nodes() -> Count:
     """The end-to-end tests of the RPMs. They pack the release build, whose libraries the nodes have."""
-    return _run_file("RPMs on real nodes", [*_runner("release"), "-k", "test_92_rpms."], 3600)
+    return _run_file("RPMs on real nodes", [*_runner("release"), "-k", "packages/test_rpms."], 3600)
 
 
 def number_of_tests(part: str) -> int:
     """How many end-to-end tests a part has. Listing them needs neither nodes nor a build."""
     listed = command.capture([sys.executable, "-B", "tests/e2e/run", "--part", part, "--list"], ROOT, 300)[1]
-    return len(re.findall(r"^test_\w+\.", listed, re.MULTILINE)) or 1  # an old Python cannot list them
+    return len(_LISTED_FILES.findall(listed)) or 1  # an old Python cannot list them
 
 
 def end_to_end(name: str, preset: str, part: str, labs: int, passes: Passes) -> Count:
@@ -77,7 +78,7 @@ def end_to_end(name: str, preset: str, part: str, labs: int, passes: Passes) -> 
     def run_unless_passed(file: str) -> Count:
         return passes.run(f"{file} ({part}, {preset} build)", lambda: run_in_a_free_lab(file), file_reads(file, preset))
 
-    files = dict.fromkeys(re.findall(r"^(test_\w+)\.", listed.output, re.MULTILINE))
+    files = dict.fromkeys(_LISTED_FILES.findall(listed.output))
     count = Count()
     with ThreadPoolExecutor(labs) as pool:
         try:

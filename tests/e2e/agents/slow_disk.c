@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A slow disk for one daemon: preloaded into it (LD_PRELOAD), each fsync and fdatasync takes as many milliseconds more
-// as /run/slow-disk says. Without that file it does nothing. tests/e2e/test_70_slow_and_failing.py builds it.
+// as /run/slow-disk says. Without that file it does nothing. tests/e2e/failover/test_slow_and_failing.py builds it.
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <stdio.h>

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """Finds the tests, runs them in order, prints one line for each, and keeps logs of those that fail.
 
-A test is a function test_*(c) in a file test_*.py, where c is the Cluster. Its doc string is the fact that must hold.
+A test is a function test_*(c) in a file FOLDER/test_*.py, where c is the Cluster. Its name is folder/file.function,
+and its doc string is the fact that must hold.
 Each file begins with a fresh lab, and so does the test after one that failed. `fresh = True` on a test asks for one,
 too. `machines` instead asks for two machines that have the programs and are in no cluster. `recipe` names the root
 file system of the nodes for the fresh lab (tools/lab/rootfs.py). `vm = True` takes virtual machines, which have a
@@ -14,6 +15,7 @@ A test that fails is tried once more on a fresh lab, to tell whether it depends 
 """
 
 import argparse
+import glob
 import importlib.util
 import os
 import shutil
@@ -32,9 +34,9 @@ from .cluster import Cluster
 HERE = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 ROOT = os.path.dirname(os.path.dirname(HERE))
 # Files that look for what any lab has left on the machine, and races: tools/test runs no other lab beside these.
-ALONE = ("test_00_lab", "test_45_races", "test_95_readme")
+ALONE = ("lab_itself/test_leftovers", "fencing/test_races", "setup/test_readme")
 # Files that need other builds than that of this checkout.
-OWN_PARTS = {"test_92_upgrade": "upgrade", "test_96_debian13": "debian13"}
+OWN_PARTS = {"packages/test_upgrade": "upgrade", "packages/test_debian13": "debian13"}
 PARTS = ("beside", "alone", "vm", "long", "on_demand", *OWN_PARTS.values())  # each test is in exactly one
 GATE_PARTS = {"gate": "beside", "gate-alone": "alone"}  # --part KEY runs gate.txt's tests of the part VALUE
 figure = timing.figure
@@ -47,12 +49,10 @@ def expect(condition, text):
 
 
 def discover(long=False):
-    """[(file name, test name, function)] in the order of files and of lines; `long`: those that take long, too."""
+    """[(folder/file, test name, function)] in the order of files and of lines; `long`: those that take long, too."""
     found = []
-    for name in sorted(os.listdir(HERE)):
-        if not (name.startswith("test_") and name.endswith(".py")):
-            continue
-        spec = importlib.util.spec_from_file_location(name[:-3], os.path.join(HERE, name))
+    for name in sorted(glob.glob("**/test_*.py", root_dir=HERE, recursive=True)):
+        spec = importlib.util.spec_from_file_location(name[:-3].replace("/", "."), os.path.join(HERE, name))
         module = importlib.util.module_from_spec(spec)
         spec.loader.exec_module(module)
         for test, function in vars(module).items():
@@ -114,7 +114,7 @@ def main():
     """Command line of tests/e2e/run."""
     parser = argparse.ArgumentParser(prog="tests/e2e/run", description="End-to-end tests on two real nodes (root).")
     parser.add_argument("-k", metavar="NAME", action="append",
-                        help="only tests whose file.name contains NAME; repeat the option to add more tests")
+                        help="only tests whose folder/file.function contains NAME; repeat the option to add more tests")
     parser.add_argument("--build", metavar="DIR", default=os.path.join(ROOT, "build", "release"),
                         help="build directory to install from (default: build/release)")
     parser.add_argument("--keep", action="store_true", help="leave the lab up afterwards; stop at the first failure")

@@ -5,7 +5,7 @@ import os
 import re
 import time
 
-import advice_cases
+from diagnosis import advice_cases
 from harness import advice, checkers
 from harness.runner import expect
 from lab.lab import LabError

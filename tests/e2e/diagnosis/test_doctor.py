@@ -5,7 +5,7 @@ import json
 
 from harness.runner import expect
 from lab.settings import VIP
-from test_13_administration import ready
+from setup.test_administration import ready
 
 HAPROXY = "/etc/haproxy/haproxy.cfg"
 ILLS = [  # what somebody does on server4, what doctor says, what mends it

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Layouts and edits of haproxy, nginx and Apache, for test_72_layouts.py. Each is a shell script that runs in the
+"""Layouts and edits of haproxy, nginx and Apache, for test_layouts.py. Each is a shell script that runs in the
 server's folder below /etc. `add LINE...` appends to the listed file $F, and `unit LINE...` to the unit's [Service].
 /srv/tls has a.crt with a.key, both in a.pem, and b.key of another certificate. /srv/case is empty."""
 

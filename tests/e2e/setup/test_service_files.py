@@ -12,7 +12,7 @@ from harness.runner import expect
 from lab import example
 from lab.build import ROOT
 from lab.settings import VIP
-from test_05_newcomer import PASSWORD, follow_the_set_up
+from setup.test_newcomer import PASSWORD, follow_the_set_up
 
 CONFIG, PEM, SITE = "/etc/haproxy/haproxy.cfg", "/etc/haproxy/site.pem", "/etc/nginx/sites-available/default"
 SECOND = f"{VIP.rpartition('.')[0]}.101"

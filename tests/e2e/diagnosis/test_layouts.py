@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """Health, doctor and the dry run of a roll-out judge each of server_layouts.py as a real start does."""
 
+from diagnosis.server_layouts import APACHE, HAPROXY, NGINX
 from harness.runner import expect
 from lab.settings import VIP
-from server_layouts import APACHE, HAPROXY, NGINX
 
 PREPARE = """systemctl disable --now nginx; mkdir /srv/tls; cd /srv/tls; umask 077
 for name in a b; do

@@ -10,7 +10,7 @@ from harness.runner import expect
 CONFIG = "/etc/haproxy/haproxy.cfg"
 LIST = "/etc/duet/readiness.conf"
 ROLL_OUT = "haproxy.cfg /root/draft"
-HOOK = pathlib.Path(__file__).resolve().parents[2] / "examples/haproxy-pair/renewal-hook.sh"
+HOOK = pathlib.Path(__file__).resolve().parents[3] / "examples/haproxy-pair/renewal-hook.sh"
 POOL = """[Service]
 ExecStart=/bin/sh -c 'trap "{on_reload}" HUP; while :; do sleep 0.2; done'
 ExecReload=/bin/sh -c 'kill -HUP $MAINPID'

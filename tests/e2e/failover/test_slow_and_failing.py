@@ -5,6 +5,7 @@ import os
 import socket
 import subprocess
 
+from harness.cluster import HERE
 from harness.runner import expect, figure
 from harness.watch import Watch
 from lab import procs
@@ -150,7 +151,7 @@ def _slow_disk(c, milliseconds):
     """From now on each fsync of server4's duetd takes so much longer; proven by a change, which needs both disks."""
     c.ready("server1")
     library = os.path.join(c.lab.settings.data, "slow_disk.so")
-    source = os.path.join(os.path.dirname(os.path.abspath(__file__)), "agents", "slow_disk.c")
+    source = os.path.join(HERE, "agents", "slow_disk.c")
     procs.run(["cc", "-shared", "-fPIC", "-O1", "-o", library, source])
     with open(library, "rb") as built:
         c.server4.write("/usr/local/lib/duet-slow-disk.so", built.read(), 0o755)

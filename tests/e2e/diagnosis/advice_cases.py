@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""How each finding and each refusal of the first hour is caused, for test_73_findings.py.
+"""How each finding and each refusal of the first hour is caused, for test_findings.py.
 
 Each row begins with the tutorial's group on server1. tests/docs/codes_check.py requires that every code is in one of
 the tables.
@@ -306,19 +306,19 @@ SETTING_UP = [
 
 # These need a setting that another test has. It causes the finding, and follows the advice if there is any.
 ELSEWHERE = {
-    "resource_unfenced": "test_51_stateless.test_takeover_without_a_fence_host",
-    "address_conflict": "test_16_networks.test_third_machine_is_a_warning",
-    "config_forked": "test_73_advice.test_lone_commits_fork",
-    "corosync_foreign_ring": "test_17_replacement.test_the_old_machine_must_be_off",
-    "corosync_not_scheduled": "test_73_diagnosis.test_stall_names_the_present_token",
-    "fence_delay_short": "test_56_two_hosts.test_races_with_slow_controllers",
-    "fence_device_refuted": "test_43_false_off.test_false_off",
-    "host_loss_uncovered": "test_56_two_hosts.test_a_dead_host_blocks_as_predicted",
-    "host_shared": "test_56_two_hosts.test_one_host_is_named",
-    "link_unstable": "test_73_diagnosis.test_links",
-    "messages_stalled": "test_44_bad_paths.test_large_packets_of_the_active_node",
-    "node_cut_off": "test_73_diagnosis.test_an_unplugged_node_says_so",
-    "port_closed": "test_92_rpms.test_doctor_names_closed_ports",
+    "resource_unfenced": "failover/test_stateless.test_takeover_without_a_fence_host",
+    "address_conflict": "failover/test_networks.test_third_machine_is_a_warning",
+    "config_forked": "diagnosis/test_advice.test_lone_commits_fork",
+    "corosync_foreign_ring": "setup/test_replacement.test_the_old_machine_must_be_off",
+    "corosync_not_scheduled": "diagnosis/test_links_and_stalls.test_stall_names_the_present_token",
+    "fence_delay_short": "fencing/test_two_hosts.test_races_with_slow_controllers",
+    "fence_device_refuted": "fencing/test_false_off.test_false_off",
+    "host_loss_uncovered": "fencing/test_two_hosts.test_a_dead_host_blocks_as_predicted",
+    "host_shared": "fencing/test_two_hosts.test_one_host_is_named",
+    "link_unstable": "diagnosis/test_links_and_stalls.test_links",
+    "messages_stalled": "failover/test_bad_paths.test_large_packets_of_the_active_node",
+    "node_cut_off": "diagnosis/test_links_and_stalls.test_an_unplugged_node_says_so",
+    "port_closed": "packages/test_rpms.test_doctor_names_closed_ports",
 }
 
 # The advice of these is not tried, for the reason given.

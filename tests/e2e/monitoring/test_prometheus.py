@@ -129,7 +129,7 @@ def test_clones_and_awkward_text(c):
 
 def test_promtool_accepts_rules_and_metrics(c):
     """promtool passes the tests of every alert, and finds no fault in the metrics but two inherited names."""
-    tests = os.path.join(HERE, "prometheus", "rules_test.yml")
+    tests = os.path.join(HERE, "monitoring", "rules_test.yml")
     for words in (["check", "rules", os.path.join(SHIPPED, "duet.rules.yml")], ["test", "rules", tests]):
         done = procs.run(["promtool", *words], check=False, timeout=300)
         expect(done.returncode == 0, done.stdout + done.stderr)
