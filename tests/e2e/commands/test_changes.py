@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A change is examined before a service is stopped for it, and its command tells the truth about the result."""
+"""A change is examined before a service is stopped for it, and its command tells the truth about the result.
+Also --wait, rollbacks and repeated commands."""
 
 import contextlib
 import time

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Mistakes and broken agents on real nodes: no fencing loop, no crash loop, no address that stays banned."""
+"""Mistakes and broken agents on real nodes: no fencing loop, no crash loop, no address that stays banned.
+Missing software, an agent that fails in every boot, and a network that restarts."""
 
 import time
 

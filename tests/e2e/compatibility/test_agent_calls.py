@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What the stock agents ask of Pacemaker's programs is answered as Pacemaker does, or refused visibly."""
+"""What the stock agents ask of Pacemaker's programs is answered as Pacemaker does, or refused visibly.
+The installed agents are scanned for such calls."""
 
 import re
 from collections import defaultdict

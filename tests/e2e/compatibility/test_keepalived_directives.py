@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The rows of the table in docs/from-keepalived.md that its example does not use."""
+"""The rows of the table in docs/from-keepalived.md that its example does not use.
+Groups, notify and tracking scripts, preemption and interfaces."""
 
 import time
 from pathlib import Path

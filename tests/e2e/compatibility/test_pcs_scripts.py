@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Scripts that were written for pcs, run under its name from the package duet-pcs."""
+"""Scripts that were written for pcs, run under its name from the package duet-pcs.
+A copy of the CIB changed and pushed, `host auth -u -p`, tracing, `influence`, queries, completion and pcsd."""
 
 import json
 import shlex

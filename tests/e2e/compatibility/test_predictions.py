@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""`duet simulate --cib` beside Debian's crm_simulate, on generated configurations with history."""
+"""`duet simulate --cib` beside Debian's crm_simulate, on generated configurations with history.
+There are 500 of them, and no nodes."""
 
 import subprocess
 import tempfile

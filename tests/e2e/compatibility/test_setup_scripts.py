@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What public set-up scripts and roles do around the start of a cluster, with the package duet-pcs."""
+"""What public set-up scripts and roles do around the start of a cluster, with the package duet-pcs.
+`destroy` and `enable` before the set-up, a change right after each kind of start, and pacemaker.service."""
 
 from harness import checkers
 from harness.runner import expect

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""`duet cluster take-over` and `hand-back` on a pair that pcs has set up, as docs/from-pacemaker.md describes them."""
+"""`duet cluster take-over` and `hand-back` on a pair that pcs has set up, as docs/from-pacemaker.md describes them.
+With the haproxy group and with PostgreSQL; also the removal of Pacemaker."""
 
 import itertools
 import json

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A node that is alive but unfit: both nodes say why, and the service goes on."""
+"""A node that is alive but unfit: both nodes say why, and the service goes on.
+A missing executor; a standby and a join with a full disk."""
 
 from harness.runner import expect
 

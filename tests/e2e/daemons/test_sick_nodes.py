@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Routine work and a hung journal have no node fenced, and the advice to a lone node brings the service back."""
+"""Routine work and a hung journal have no node fenced, and the advice to a lone node brings the service back.
+Repeated reloads, a unit that starts after multi-user.target, and a boot beside a stopped duetd."""
 
 import re
 

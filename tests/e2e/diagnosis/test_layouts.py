@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Health, doctor and the dry run of a roll-out judge each of server_layouts.py as a real start does."""
+"""Health, doctor and the dry run of a roll-out judge each of server_layouts.py as a real start does.
+The layouts are valid and broken ones of haproxy, nginx and Apache. `resource create` judges them too."""
 
 from diagnosis.server_layouts import APACHE, HAPROXY, NGINX
 from harness.runner import expect

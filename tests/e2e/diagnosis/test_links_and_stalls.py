@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""How status and doctor report links and stalls, and which users may run them."""
+"""How status and doctor report links and stalls, and which users may run them.
+Lost and unstable links, a pulled cable, a corosync that cannot start, and the group duet-read."""
 
 import time
 

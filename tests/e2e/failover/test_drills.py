@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""`duet crash-test`: what it says about a fail-over agrees with what client, sampler and fence host saw."""
+"""`duet crash-test`: what it says about a fail-over agrees with what client, sampler and fence host saw.
+On containers; also what it refuses."""
 
 import json
 

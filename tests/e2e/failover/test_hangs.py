@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Servers without a check: a hung one is restarted, one at its limit is not, and two on one port are found."""
+"""Servers without a check: a hung one is restarted, one at its limit is not, and two on one port are found.
+The servers are haproxy, nginx and Apache."""
 
 import contextlib
 import json

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The haproxy pair heals itself: failed starts are retried, and the address stays beside an instance that answers."""
+"""The haproxy pair heals itself: failed starts are retried, and the address stays beside an instance that answers.
+Also a group without order."""
 
 import contextlib
 import re

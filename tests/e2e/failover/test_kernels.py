@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """What containers cannot show: kernels that crash. Two emulated machines with Debian's kernel, systemd and libvirt's
-QEMU driver; corosync's token is 10 s there, because such a machine stands still for over 3 s when the host is busy."""
+QEMU driver; corosync's token is 10 s there, because such a machine stands still for over 3 s when the host is busy.
+A panic (also without a panic device, and with kdump), the network taken down from inside, and a shut-down."""
 
 import functools
 import time

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What an agent does not see is noticed: a hung service, a second copy of a unit, a lost carrier."""
+"""What an agent does not see is noticed: a hung service, a second copy of a unit, a lost carrier.
+Each kind of check, and the trial of a changed one."""
 
 import re
 import time

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A service with requires=nothing moves without fencing, but only while nobody answers for its address."""
+"""A service with requires=nothing moves without fencing, but only while nobody answers for its address.
+Takeovers, returns, refusals, and 30 splits of the heartbeat alone."""
 
 import contextlib
 import time

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""With tickle-clients, clients that wait on an open connection learn of a takeover at once."""
+"""With tickle-clients, clients that wait on an open connection learn of a takeover at once.
+With both address agents, by IPv4 and IPv6."""
 
 import contextlib
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """examples/production-pair as on two physical nodes: each node exports a disk of sbd, and a third machine the last.
-sbd resets the kernel that it runs on, so this may never run in a container."""
+sbd resets the kernel that it runs on, so this may never run in a container.
+Each of the three is lost in turn."""
 
 import time
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """examples/production-pair on virtual machines with a host each: Debian's sbd and fence_sbd, softdog, and three iSCSI
-disks. sbd resets the kernel that it runs on, so none of this may ever run in a container."""
+disks. sbd resets the kernel that it runs on, so none of this may ever run in a container.
+A host that dies or is cut off, a split, lost disks, and a takeover from Pacemaker."""
 
 import contextlib
 import json

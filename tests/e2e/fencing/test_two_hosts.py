@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Each node has a host of its own, which can fail together with the node and its fence daemon."""
+"""Each node has a host of its own, which can fail together with the node and its fence daemon.
+Setup and keys, a host without power or cable, a second level, and slow controllers."""
 
 import json
 import shlex

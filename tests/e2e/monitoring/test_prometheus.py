@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Debian's Prometheus scrapes both nodes over TLS with a token; promtool checks the metrics and the alert rules."""
+"""Debian's Prometheus scrapes both nodes over TLS with a token; promtool checks the metrics and the alert rules.
+The dashboard's queries are tried too."""
 
 import contextlib
 import http.client

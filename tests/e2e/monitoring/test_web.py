@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""duet-webd as a service on real nodes, and `duet watch` on a real terminal."""
+"""duet-webd as a service on real nodes, and `duet watch` on a real terminal.
+Rights, JSON, a stopped cluster and bad requests."""
 
 import json
 import os

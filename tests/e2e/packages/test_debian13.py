@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Nodes with Debian 13 and the packages that were built for it."""
+"""Nodes with Debian 13 and the packages that `tools/test debian13` has built for it."""
 
 from harness.runner import expect
 from harness.watch import Watch

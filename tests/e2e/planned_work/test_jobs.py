@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Planned jobs know of each other, and leave their outcomes."""
+"""Planned jobs know of each other, and leave their outcomes.
+All pairs of jobs are tried, and interrupted ones are repeated."""
 
 import contextlib
 import json

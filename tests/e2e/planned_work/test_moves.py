@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Orderly moves: standby and back, move, ban, disable; the order of stops and starts."""
+"""Orderly moves: standby and back, move, ban, disable; the order of stops and starts.
+Also maintenance, and the clean stop of a node."""
 
 from harness.runner import expect, figure
 from harness.watch import Watch

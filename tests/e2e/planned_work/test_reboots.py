@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""`duet node reboot`."""
+"""`duet node reboot`.
+Under load, its refusals, and a node that does not come back."""
 
 import subprocess
 import time

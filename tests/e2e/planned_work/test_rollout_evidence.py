@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What `duet rollout` takes as evidence, what it keeps, and certificates with their keys. Clients and files judge."""
+"""What `duet rollout` takes as evidence, what it keeps, and certificates with their keys. Clients and files judge.
+Also `--back` and the renewal hook."""
 
 import contextlib
 import pathlib

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""`duet rollout` of haproxy.cfg under load. The files are compared from outside."""
+"""`duet rollout` of haproxy.cfg under load. The files are compared from outside.
+With bad files, interruptions and a power cut."""
 
 import itertools
 import subprocess

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""With the service on both nodes, a switchover moves only the address."""
+"""With the service on both nodes, a switchover moves only the address.
+`duet init --on-both` sets it up, and the switchovers are under load."""
 
 import collections
 import time

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Clones and promotable clones of unmodified agents, and the programs that those agents call."""
+"""Clones and promotable clones of unmodified agents, and the programs that those agents call.
+haproxy is the clone. Stateful is the promotable one, also in metrics, alerts and a crash test."""
 
 import json
 import re

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The gate: systemd starts a managed service only where Duet runs it, whoever asks."""
+"""The gate: systemd starts a managed service only where Duet runs it, whoever asks.
+Every way of starting on the idle node, when the gate opens, triggers, and Debian's nginx, Redis and Apache."""
 
 from harness import checkers
 from harness.runner import expect

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Custom agents and systemd units, as administrators typically write them."""
+"""Custom agents and systemd units, as administrators typically write them.
+Owners and links, the environment, logs, names of units, and targets."""
 
 from harness.runner import expect
 

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A marked password in every place where a user can put one (SEC-IPC 9, SEC-SECRET 5). Each mark names its place."""
+"""A marked password in every place where a user can put one (SEC-IPC 9, SEC-SECRET 5). Each mark names its place.
+Failures repeat it. What readers get, the page, the metrics, the alerts and the journal are searched."""
 
 import os
 import re

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What the daemons may and what they cost: user, capabilities, sockets, memory; what they write for systemd."""
+"""What the daemons may and what they cost: user, capabilities, sockets, memory; what they write for systemd.
+Also their exposure, and hostile clients."""
 
 import os
 import re

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""examples/gfs2-pair on virtual machines with a shared disk. Both nodes append records to one file throughout."""
+"""examples/gfs2-pair on virtual machines with a shared disk. Both nodes append records to one file throughout.
+Meanwhile nodes crash, split and pause, and fencing fails."""
 
 import contextlib
 import time

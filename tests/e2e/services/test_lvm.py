@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """examples/lvm-pair on virtual machines with two shared disks: Apache and the kernel's NFS server, each on a volume
-group with a system ID. A third machine is the NFS client."""
+group with a system ID. A third machine is the NFS client.
+LVM drifts, and the services fail over under their clients."""
 
 import contextlib
 import http.client

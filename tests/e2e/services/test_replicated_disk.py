@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""examples/drbd-pair on virtual machines, whose kernel has DRBD 8.4."""
+"""examples/drbd-pair on virtual machines, whose kernel has DRBD 8.4.
+A panic during writes, and a stale copy."""
 
 import subprocess
 import time

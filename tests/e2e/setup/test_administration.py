@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Changes of a running cluster through duet-admind: corosync's options and key, another machine, one node alone."""
+"""Changes of a running cluster through duet-admind: corosync's options and key, another machine, one node alone.
+Also corosync's links, and the speed of commands."""
 
 import statistics
 import time

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""From two machines that have the programs and nothing else to a running cluster, and back."""
+"""From two machines that have the programs and nothing else to a running cluster, and back.
+Four commands form it, also after an interruption."""
 
 import subprocess
 import time

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The life of a pair of stock machines under client load: no routine step fences a node or counts as a failure."""
+"""The life of a pair of stock machines under client load: no routine step fences a node or counts as a failure.
+Package upgrades, a certificate hook, reboots, a rename, new addresses and a replaced node."""
 
 from functools import partial
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """From two machines that have the programs and no cluster to a fenced pair: as install.md says, and in the words of the
-tutorial, those of pcs 0.9 and those since 0.10."""
+tutorial, those of pcs 0.9 and those since 0.10.
+The installation begins on stock machines. The README's `tools/demo up` is typed too."""
 
 import os
 import re

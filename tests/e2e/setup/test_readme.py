@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The tour of docs/tutorial.md, typed by a newcomer, in a demo of its own beside this lab."""
+"""The tour of docs/tutorial.md, typed by a newcomer, in a demo of its own beside this lab.
+Also a second `up`, a `down` that leaves nothing, and tools/record-demo."""
 
 import os
 import re

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A freshly installed machine replaces a node, and `duet doctor` says why a node does not join."""
+"""A freshly installed machine replaces a node, and `duet doctor` says why a node does not join.
+Also a corosync.conf that cannot be used."""
 
 import json
 

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The services' files of a pair that install.md has set up: nothing is copied by hand, and no list is edited."""
+"""The services' files of a pair that install.md has set up: nothing is copied by hand, and no list is edited.
+A roll-out, a first certificate, a second service, a replaced node, and root's consent."""
 
 import re
 import shlex
