@@ -6,8 +6,8 @@
 
 #include "core/base/format.hpp"
 #include "core/message/cut_off.hpp"
-#include "core/model/fence_cover.hpp"
-#include "core/model/lone_start.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/options/lone_start.hpp"
 
 namespace duet::cli {
 

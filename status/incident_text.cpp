@@ -7,7 +7,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/clone.hpp"
+#include "core/model/config/clone.hpp"
 #include "status/event_json.hpp"
 #include "status/events.hpp"
 #include "status/incidents.hpp"

@@ -10,7 +10,7 @@
 #include <set>
 #include <tuple>
 
-#include "core/model/members.hpp"
+#include "core/model/config/members.hpp"
 
 namespace duet::cli {
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The records of outages (core/model/outage_record.hpp), collected by incident. Everything that tells of a failover, a
-// move or a restart reads them here.
+// The records of outages (core/model/reports/outage_record.hpp), collected by incident. Everything that tells of a
+// failover, a move or a restart reads them here.
 #pragma once
 
 #include <algorithm>

@@ -6,8 +6,8 @@
 
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/members.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/members.hpp"
 #include "status/event_json.hpp"
 #include "status/time_text.hpp"
 

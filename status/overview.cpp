@@ -13,7 +13,7 @@
 #include "core/fencing/device.hpp"
 #include "core/health/clones.hpp"
 #include "core/health/serving.hpp"
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "core/policy/forecast.hpp"
 #include "core/policy/plan.hpp"
 #include "status/events.hpp"

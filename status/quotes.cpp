@@ -2,7 +2,7 @@
 // See quotes.hpp.
 #include "status/quotes.hpp"
 
-#include "core/model/outcome_text.hpp"
+#include "core/model/reports/outcome_text.hpp"
 #include "status/status_text.hpp"
 
 namespace duet::cli {

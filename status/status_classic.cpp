@@ -7,7 +7,7 @@
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
 #include "core/health/clones.hpp"
-#include "core/model/outcome_text.hpp"
+#include "core/model/reports/outcome_text.hpp"
 #include "core/model/text.hpp"
 #include "status/clone_text.hpp"
 #include "status/quotes.hpp"

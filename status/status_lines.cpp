@@ -6,7 +6,7 @@
 #include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/text.hpp"
-#include "core/model/outcome_text.hpp"
+#include "core/model/reports/outcome_text.hpp"
 #include "core/model/text.hpp"
 #include "status/style.hpp"
 #include "status/time_text.hpp"

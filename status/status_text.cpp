@@ -8,7 +8,7 @@
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
 #include "core/health/clones.hpp"
-#include "core/model/option_names.hpp"
+#include "core/model/options/option_names.hpp"
 #include "core/model/text.hpp"
 #include "status/clone_text.hpp"
 #include "status/quotes.hpp"

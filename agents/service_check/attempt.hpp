@@ -8,7 +8,7 @@
 #include <optional>
 #include <string>
 
-#include "core/model/service_check.hpp"
+#include "core/model/options/service_check.hpp"
 
 namespace duet::service_check {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "core/model/service_check.hpp"
+#include "core/model/options/service_check.hpp"
 
 namespace duet::service_check {
 

@@ -6,10 +6,10 @@
 #include "agents/tools/tool.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/format.hpp"
-#include "core/model/agent_calls.hpp"
-#include "core/model/node_attributes.hpp"
-#include "core/model/node_health.hpp"
-#include "core/model/option_names.hpp"
+#include "core/model/options/node_health.hpp"
+#include "core/model/options/option_names.hpp"
+#include "core/model/state/agent_calls.hpp"
+#include "core/model/state/node_attributes.hpp"
 
 namespace duet::tools {
 

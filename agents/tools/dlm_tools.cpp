@@ -10,7 +10,7 @@
 #include "core/agentapi/dlm_settings.hpp"
 #include "core/agentapi/ocf_call.hpp"
 #include "core/base/format.hpp"
-#include "core/model/dlm.hpp"
+#include "core/model/config/dlm.hpp"
 #include "platform/process/dlm_daemon.hpp"
 #include "platform/process/read_file.hpp"
 

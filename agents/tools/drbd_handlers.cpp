@@ -7,7 +7,7 @@
 #include "agents/tools/tool.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/model/node_attributes.hpp"
+#include "core/model/state/node_attributes.hpp"
 
 namespace duet::tools {
 

@@ -4,9 +4,9 @@
 #include "agents/tools/tool.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/model/agent_calls.hpp"
-#include "core/model/members.hpp"
-#include "core/model/node_attributes.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/state/agent_calls.hpp"
+#include "core/model/state/node_attributes.hpp"
 
 namespace duet::tools {
 

@@ -10,7 +10,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/agent_calls.hpp"
+#include "core/model/state/agent_calls.hpp"
 
 namespace duet::tools {
 

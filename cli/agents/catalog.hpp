@@ -12,7 +12,7 @@
 #include "cli/words/failure.hpp"
 #include "core/agentapi/metadata.hpp"
 #include "core/agentapi/ocf_call.hpp"
-#include "core/model/config.hpp"
+#include "core/model/config/config.hpp"
 
 namespace duet::cli {
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "cli/words/failure.hpp"
-#include "core/model/config.hpp"
+#include "core/model/config/config.hpp"
 
 namespace duet::cli {
 

@@ -7,7 +7,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/text.hpp"
-#include "core/model/options.hpp"
+#include "core/model/options/options.hpp"
 
 namespace duet::cli {
 

@@ -16,10 +16,10 @@
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/meta_options.hpp"
-#include "core/model/option_tables.hpp"
-#include "core/model/options.hpp"
-#include "core/model/readiness.hpp"
+#include "core/model/options/meta_options.hpp"
+#include "core/model/options/option_tables.hpp"
+#include "core/model/options/options.hpp"
+#include "core/model/state/readiness.hpp"
 #include "core/setup/corosync_conf.hpp"
 
 namespace duet::cli {

@@ -8,8 +8,8 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/health/status_parts.hpp"
-#include "core/model/maintenance.hpp"
-#include "core/model/members.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/options/maintenance.hpp"
 #include "core/policy/plan.hpp"
 
 namespace duet::cli {

@@ -9,10 +9,10 @@
 #include "core/base/text.hpp"
 #include "core/health/serving.hpp"
 #include "core/health/status_parts.hpp"
-#include "core/model/known_agents.hpp"
-#include "core/model/members.hpp"
-#include "core/model/readiness.hpp"
-#include "core/model/ties.hpp"
+#include "core/model/config/known_agents.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/config/ties.hpp"
+#include "core/model/state/readiness.hpp"
 
 namespace duet::cli {
 

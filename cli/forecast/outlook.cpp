@@ -14,11 +14,11 @@
 #include "core/health/serving.hpp"
 #include "core/health/shared_ports.hpp"
 #include "core/health/status_model.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/move.hpp"
-#include "core/model/own_address.hpp"
-#include "core/model/readiness.hpp"
-#include "core/model/ties.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/own_address.hpp"
+#include "core/model/config/ties.hpp"
+#include "core/model/state/move.hpp"
+#include "core/model/state/readiness.hpp"
 
 namespace duet::cli {
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/message/admin.hpp"
-#include "core/model/state.hpp"
+#include "core/model/state/state.hpp"
 
 namespace duet::cli {
 

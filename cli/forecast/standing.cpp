@@ -8,8 +8,8 @@
 #include "core/base/format.hpp"
 #include "core/health/clones.hpp"
 #include "core/health/status_parts.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/options.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/options/options.hpp"
 
 namespace duet::cli {
 

@@ -11,10 +11,10 @@
 #include "core/agentapi/secrets.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/format.hpp"
-#include "core/model/alerts.hpp"
-#include "core/model/group_order.hpp"
-#include "core/model/members.hpp"
-#include "core/model/stateless.hpp"
+#include "core/model/config/alerts.hpp"
+#include "core/model/config/group_order.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/config/stateless.hpp"
 #include "core/model/text.hpp"
 
 namespace duet::cli {

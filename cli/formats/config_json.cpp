@@ -7,7 +7,7 @@
 #include "cli/formats/constraint_json.hpp"
 #include "cli/formats/field_json.hpp"
 #include "core/message/secret_use.hpp"
-#include "core/model/clone.hpp"
+#include "core/model/config/clone.hpp"
 #include "status/json_text.hpp"
 
 namespace duet::cli {

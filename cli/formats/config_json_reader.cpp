@@ -14,7 +14,7 @@
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
 #include "core/message/secret_use.hpp"
-#include "core/model/config_fields.hpp"
+#include "core/model/config/config_fields.hpp"
 #include "core/model/similar.hpp"
 #include "core/model/text.hpp"
 
@@ -180,7 +180,7 @@ class Reader {
   std::vector<std::string> ignored_;
 };
 
-/// Reads the structs of core/model/config_fields.hpp. The nodes of `config` must have been read first.
+/// Reads the structs of core/model/config/config_fields.hpp. The nodes of `config` must have been read first.
 class FieldReader {
  public:
   FieldReader(Reader& reader, const ClusterConfig& config) : reader_{reader}, config_{config} {}

@@ -12,8 +12,8 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/members.hpp"
-#include "core/model/options.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/options/options.hpp"
 #include "status/time_text.hpp"
 
 namespace duet::cli {

@@ -5,7 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "core/model/config.hpp"
+#include "core/model/config/config.hpp"
 
 namespace duet::cli {
 

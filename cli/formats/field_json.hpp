@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Writes the structs of core/model/config_fields.hpp as JSON. Only for .cpp files that make JSON: the header of the
-// library is heavy.
+// Writes the structs of core/model/config/config_fields.hpp as JSON. Only for .cpp files that make JSON: the header of
+// the library is heavy.
 #pragma once
 
 #include <nlohmann/json.hpp>
@@ -11,7 +11,7 @@
 #include "cli/words/arguments.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/duration_text.hpp"
-#include "core/model/config_fields.hpp"
+#include "core/model/config/config_fields.hpp"
 #include "core/model/text.hpp"
 
 namespace duet::cli {

@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "cli/words/failure.hpp"
-#include "core/model/config.hpp"
+#include "core/model/config/config.hpp"
 
 namespace duet::cli {
 

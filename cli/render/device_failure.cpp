@@ -12,7 +12,7 @@
 #include "core/base/firewall_ports.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/virt_agent.hpp"
+#include "core/model/config/virt_agent.hpp"
 #include "core/xvm/agent_options.hpp"
 #include "core/xvm/request.hpp"
 

@@ -7,7 +7,7 @@
 
 #include "cli/words/failure.hpp"
 #include "core/message/admin.hpp"
-#include "core/model/config.hpp"
+#include "core/model/config/config.hpp"
 
 namespace duet::cli {
 

@@ -6,7 +6,7 @@
 #include "cli/words/lookup.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/model/clone.hpp"
+#include "core/model/config/clone.hpp"
 #include "core/model/text.hpp"
 
 namespace duet::cli {

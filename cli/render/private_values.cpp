@@ -12,7 +12,7 @@
 #include "core/agentapi/secrets.hpp"
 #include "core/base/ip_address.hpp"
 #include "core/base/text.hpp"
-#include "core/model/service_check.hpp"
+#include "core/model/options/service_check.hpp"
 
 namespace duet::cli {
 

@@ -12,8 +12,8 @@
 #include <unordered_set>
 #include <vector>
 
-#include "core/model/attribute.hpp"
-#include "core/model/public_text.hpp"
+#include "core/model/reports/public_text.hpp"
+#include "core/model/state/attribute.hpp"
 
 namespace duet::cli {
 

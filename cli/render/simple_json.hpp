@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "core/model/config.hpp"
-#include "core/model/options.hpp"
+#include "core/model/config/config.hpp"
+#include "core/model/options/options.hpp"
 
 namespace duet::cli {
 

@@ -8,7 +8,7 @@
 
 #include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
-#include "core/model/readiness.hpp"
+#include "core/model/state/readiness.hpp"
 
 namespace duet::cli {
 

@@ -12,7 +12,7 @@
 #include "cli/formats/cib/cib.hpp"
 #include "cli/formats/config_json_reader.hpp"
 #include "cli/shell/shell.hpp"
-#include "core/model/config.hpp"
+#include "core/model/config/config.hpp"
 
 namespace duet::cli {
 

@@ -8,7 +8,7 @@
 #include "cli/shell/waiting.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/format.hpp"
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "core/setup/corosync_format.hpp"
 
 namespace duet::cli {

@@ -20,7 +20,7 @@
 
 #include "core/base/duration_text.hpp"
 #include "core/base/format.hpp"
-#include "core/model/service_check.hpp"
+#include "core/model/options/service_check.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/process/child.hpp"
 

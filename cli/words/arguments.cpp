@@ -11,7 +11,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/limits.hpp"
-#include "core/model/clone.hpp"
+#include "core/model/config/clone.hpp"
 #include "core/model/text.hpp"
 #include "status/time_text.hpp"
 

@@ -5,7 +5,7 @@
 #include <map>
 #include <set>
 
-#include "core/model/rule.hpp"
+#include "core/model/config/rule.hpp"
 
 namespace duet::cli {
 

@@ -3,7 +3,7 @@
 // because a plain ban would be replaced by the next constraint for the same resource and node.
 #pragma once
 
-#include "core/model/config.hpp"
+#include "core/model/config/config.hpp"
 
 namespace duet::cli {
 

@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "cli/words/failure.hpp"
-#include "core/model/config.hpp"
+#include "core/model/config/config.hpp"
 
 namespace duet::cli {
 

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "core/model/config.hpp"
+#include "core/model/config/config.hpp"
 
 namespace duet::cli {
 

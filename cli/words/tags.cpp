@@ -7,8 +7,8 @@
 #include <tuple>
 
 #include "cli/words/lookup.hpp"
-#include "core/model/agent_calls.hpp"
-#include "core/model/members.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/state/agent_calls.hpp"
 
 namespace duet::cli {
 

@@ -3,7 +3,7 @@
 // members through every format and version, and ends with the last of them.
 #pragma once
 
-#include "core/model/config.hpp"
+#include "core/model/config/config.hpp"
 
 namespace duet::cli {
 

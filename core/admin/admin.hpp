@@ -7,7 +7,7 @@
 
 #include "core/base/result.hpp"
 #include "core/message/admin.hpp"
-#include "core/model/state.hpp"
+#include "core/model/state/state.hpp"
 
 namespace duet {
 
@@ -36,8 +36,8 @@ namespace duet {
 /// that no edits lead to (an id twice, an option without a value).
 [[nodiscard]] Result<std::vector<ConfigEdit>> edits_between(const ClusterConfig& from, const ClusterConfig& to);
 
-/// Edits that take back the temporary stops of these resources (core/model/temporary_stop.hpp). A target-role that
-/// somebody has set since is left in place.
+/// Edits that take back the temporary stops of these resources (core/model/config/temporary_stop.hpp). A target-role
+/// that somebody has set since is left in place.
 [[nodiscard]] std::vector<ConfigEdit> end_of_temporary_stops(const ClusterConfig& config,
                                                              const std::vector<ObjectId>& ids);
 

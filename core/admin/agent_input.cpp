@@ -5,9 +5,9 @@
 #include "core/base/attribute_name.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/fence_cover.hpp"
-#include "core/model/virt_agent.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/config/virt_agent.hpp"
 
 namespace duet {
 

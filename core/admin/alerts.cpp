@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Applies alert edits. An alert is always replaced as a whole; the command line computes the new definition.
-#include "core/model/alerts.hpp"
+#include "core/model/config/alerts.hpp"
 
 #include <algorithm>
 

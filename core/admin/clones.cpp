@@ -6,8 +6,8 @@
 #include "core/admin/admin.hpp"
 #include "core/admin/common.hpp"
 #include "core/base/format.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/members.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/members.hpp"
 
 namespace duet::admin {
 

@@ -6,7 +6,7 @@
 #include "core/admin/common.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/model/operating_state.hpp"
+#include "core/model/config/operating_state.hpp"
 #include "core/model/text.hpp"
 
 namespace duet::admin {

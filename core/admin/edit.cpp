@@ -9,7 +9,7 @@
 #include "core/admin/node_names.hpp"
 #include "core/admin/steps.hpp"
 #include "core/base/format.hpp"
-#include "core/model/fence_cover.hpp"
+#include "core/model/config/fence_cover.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/starting.hpp"
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "core/model/config.hpp"
+#include "core/model/config/config.hpp"
 
 namespace duet {
 

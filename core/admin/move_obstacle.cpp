@@ -5,7 +5,7 @@
 
 #include "core/admin/admin.hpp"
 #include "core/base/format.hpp"
-#include "core/model/members.hpp"
+#include "core/model/config/members.hpp"
 #include "core/policy/plan.hpp"
 
 namespace duet {

@@ -5,10 +5,10 @@
 
 #include "core/admin/admin.hpp"
 #include "core/base/format.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/members.hpp"
-#include "core/model/move.hpp"
-#include "core/model/ties.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/config/ties.hpp"
+#include "core/model/state/move.hpp"
 #include "core/policy/forecast.hpp"
 #include "core/policy/plan.hpp"
 

@@ -7,9 +7,9 @@
 #include "core/admin/common.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/fence_cover.hpp"
-#include "core/model/option_names.hpp"
-#include "core/model/rule.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/config/rule.hpp"
+#include "core/model/options/option_names.hpp"
 
 namespace duet {
 

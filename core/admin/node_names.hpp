@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "core/base/result.hpp"
-#include "core/model/config.hpp"
+#include "core/model/config/config.hpp"
 
 namespace duet {
 

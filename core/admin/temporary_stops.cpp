@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "core/admin/admin.hpp"
-#include "core/model/option_names.hpp"
-#include "core/model/temporary_stop.hpp"
+#include "core/model/config/temporary_stop.hpp"
+#include "core/model/options/option_names.hpp"
 
 namespace duet {
 

@@ -8,7 +8,7 @@
 #include "core/base/digest.hpp"
 #include "core/base/text.hpp"
 #include "core/codec/field_wire.hpp"
-#include "core/model/alerts.hpp"
+#include "core/model/config/alerts.hpp"
 
 namespace duet::v1 {
 

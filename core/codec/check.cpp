@@ -8,7 +8,7 @@
 #include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/base/limits.hpp"
-#include "core/model/constraint_id.hpp"
+#include "core/model/config/constraint_id.hpp"
 
 namespace duet::v1 {
 

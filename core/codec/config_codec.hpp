@@ -9,7 +9,7 @@
 #include "core/base/bytes.hpp"
 #include "core/base/result.hpp"
 #include "core/message/ledger.hpp"
-#include "core/model/config.hpp"
+#include "core/model/config/config.hpp"
 
 namespace duet {
 

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "core/codec/enums.hpp"
-#include "core/model/config.hpp"
+#include "core/model/config/config.hpp"
 #include "proto/config.pb.h"
 
 namespace duet::v1 {

@@ -6,7 +6,7 @@
 #include "core/base/error.hpp"
 #include "core/codec/describe.hpp"
 #include "core/message/admin.hpp"
-#include "core/model/state.hpp"
+#include "core/model/state/state.hpp"
 #include "proto/admin.pb.h"
 
 namespace duet::v1 {

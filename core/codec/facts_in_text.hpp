@@ -6,7 +6,7 @@
 #include <charconv>
 #include <string_view>
 
-#include "core/model/state.hpp"
+#include "core/model/state/state.hpp"
 
 namespace duet::v1 {
 

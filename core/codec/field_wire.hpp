@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// The description of every struct that has a list in core/model/config_fields.hpp.
+// The description of every struct that has a list in core/model/config/config_fields.hpp.
 #pragma once
 
 #include <tuple>
 #include <type_traits>
 
 #include "core/codec/config_wire.hpp"
-#include "core/model/config_fields.hpp"
+#include "core/model/config/config_fields.hpp"
 #include "core/model/text.hpp"
 
 namespace duet::v1 {

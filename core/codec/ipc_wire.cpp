@@ -7,7 +7,7 @@
 #include "core/base/limits.hpp"
 #include "core/codec/admin_wire.hpp"
 #include "core/codec/planned_work_wire.hpp"
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 
 namespace duet::v1 {
 

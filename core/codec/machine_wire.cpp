@@ -8,7 +8,7 @@
 #include "core/base/limits.hpp"
 #include "core/codec/config_wire.hpp"
 #include "core/codec/exec_wire.hpp"
-#include "core/model/service_check.hpp"
+#include "core/model/options/service_check.hpp"
 
 namespace duet::v1 {
 

@@ -4,7 +4,7 @@
 
 #include "core/codec/describe.hpp"
 #include "core/message/planned_work.hpp"
-#include "core/model/covered_files.hpp"
+#include "core/model/config/covered_files.hpp"
 #include "proto/planned_work.pb.h"
 
 namespace duet::v1 {

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "core/codec/describe.hpp"
-#include "core/model/attribute.hpp"
-#include "core/model/role_change.hpp"
+#include "core/model/state/attribute.hpp"
+#include "core/model/state/role_change.hpp"
 #include "proto/state.pb.h"
 
 namespace duet::v1 {

@@ -4,8 +4,8 @@
 
 #include "core/codec/config_wire.hpp"
 #include "core/codec/roles_wire.hpp"
-#include "core/model/outage_record.hpp"
-#include "core/model/state.hpp"
+#include "core/model/reports/outage_record.hpp"
+#include "core/model/state/state.hpp"
 #include "proto/state.pb.h"
 
 namespace duet::v1 {

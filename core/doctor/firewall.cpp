@@ -9,9 +9,9 @@
 
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/dlm.hpp"
-#include "core/model/fence_cover.hpp"
-#include "core/model/finding_codes.hpp"
+#include "core/model/config/dlm.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "core/setup/corosync_links.hpp"
 #include "core/setup/network.hpp"
 #include "core/xvm/request.hpp"

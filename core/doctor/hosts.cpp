@@ -12,10 +12,10 @@
 #include "core/fencing/off_time.hpp"
 #include "core/fencing/race.hpp"
 #include "core/fencing/trial.hpp"
-#include "core/model/fence_cover.hpp"
-#include "core/model/finding_codes.hpp"
-#include "core/model/stateless.hpp"
-#include "core/model/virt_agent.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/config/stateless.hpp"
+#include "core/model/config/virt_agent.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "core/sbd/judgement.hpp"
 
 namespace duet::doctor {

@@ -6,7 +6,7 @@
 #include "core/base/format.hpp"
 #include "core/doctor/doctor.hpp"
 #include "core/message/cut_off.hpp"
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "core/setup/corosync_conf.hpp"
 #include "core/setup/network.hpp"
 #include "core/setup/setup_check.hpp"

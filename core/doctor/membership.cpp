@@ -9,7 +9,7 @@
 #include "core/base/format.hpp"
 #include "core/doctor/firewall.hpp"
 #include "core/message/cut_off.hpp"
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "core/setup/replacement.hpp"
 
 namespace duet::doctor {

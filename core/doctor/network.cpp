@@ -7,7 +7,7 @@
 
 #include "core/base/format.hpp"
 #include "core/doctor/doctor.hpp"
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 
 namespace duet::doctor {
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/base/invariant.hpp"
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 
 namespace duet::doctor {
 

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/model/finding.hpp"
+#include "core/model/reports/finding.hpp"
 
 namespace duet::doctor {
 

@@ -5,8 +5,8 @@
 
 #include "core/base/format.hpp"
 #include "core/doctor/doctor.hpp"
-#include "core/model/fence_cover.hpp"
-#include "core/model/finding_codes.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "core/sbd/margin.hpp"
 
 namespace duet::doctor {

@@ -10,10 +10,10 @@
 #include "core/base/shell_word.hpp"
 #include "core/doctor/doctor.hpp"
 #include "core/message/gated_units.hpp"
-#include "core/model/finding_codes.hpp"
-#include "core/model/options.hpp"
-#include "core/model/readiness.hpp"
-#include "core/model/stop_time.hpp"
+#include "core/model/options/options.hpp"
+#include "core/model/options/stop_time.hpp"
+#include "core/model/reports/finding_codes.hpp"
+#include "core/model/state/readiness.hpp"
 
 namespace duet::doctor {
 

@@ -3,7 +3,7 @@
 #include "core/fencing/agent.hpp"
 
 #include "core/agentapi/metadata_scan.hpp"
-#include "core/model/options.hpp"
+#include "core/model/options/options.hpp"
 
 namespace duet {
 

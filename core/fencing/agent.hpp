@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-#include "core/model/config.hpp"
+#include "core/model/config/config.hpp"
 
 namespace duet {
 

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "core/base/concat.hpp"
-#include "core/model/state.hpp"
+#include "core/model/state/state.hpp"
 
 namespace duet {
 

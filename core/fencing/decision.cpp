@@ -7,7 +7,7 @@
 #include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
 #include "core/fencing/schedule.hpp"
-#include "core/model/fence_cover.hpp"
+#include "core/model/config/fence_cover.hpp"
 
 namespace duet {
 

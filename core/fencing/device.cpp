@@ -10,8 +10,8 @@
 #include "core/base/text.hpp"
 #include "core/fencing/device_parameters.hpp"
 #include "core/fencing/device_use.hpp"
-#include "core/model/fence_cover.hpp"
-#include "core/model/options.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/options/options.hpp"
 #include "core/model/score.hpp"
 
 namespace duet {

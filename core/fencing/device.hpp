@@ -9,9 +9,9 @@
 
 #include "core/fencing/agent.hpp"
 #include "core/message/exec.hpp"
-#include "core/model/config.hpp"
-#include "core/model/power_state.hpp"
-#include "core/model/state.hpp"
+#include "core/model/config/config.hpp"
+#include "core/model/config/power_state.hpp"
+#include "core/model/state/state.hpp"
 
 namespace duet {
 

@@ -13,10 +13,10 @@
 #include "core/base/text.hpp"
 #include "core/fencing/device_parameters.hpp"
 #include "core/fencing/device_use.hpp"
-#include "core/model/fence_cover.hpp"
-#include "core/model/finding_codes.hpp"
-#include "core/model/option_names.hpp"
-#include "core/model/virt_agent.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/config/virt_agent.hpp"
+#include "core/model/options/option_names.hpp"
+#include "core/model/reports/finding_codes.hpp"
 
 namespace duet {
 

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "core/fencing/agent.hpp"
-#include "core/model/config.hpp"
-#include "core/model/options.hpp"
+#include "core/model/config/config.hpp"
+#include "core/model/options/options.hpp"
 
 namespace duet {
 

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/model/config.hpp"
-#include "core/model/fence_cover.hpp"
+#include "core/model/config/config.hpp"
+#include "core/model/config/fence_cover.hpp"
 
 namespace duet {
 

@@ -7,9 +7,9 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/fence_cover.hpp"
-#include "core/model/finding_codes.hpp"
-#include "core/model/sbd_report.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/reports/finding_codes.hpp"
+#include "core/model/state/sbd_report.hpp"
 
 namespace duet {
 

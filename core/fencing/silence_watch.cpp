@@ -5,7 +5,7 @@
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
 #include "core/fencing/answer.hpp"
-#include "core/model/sbd_report.hpp"
+#include "core/model/state/sbd_report.hpp"
 
 namespace duet {
 

@@ -11,10 +11,10 @@
 #include "core/base/uuid.hpp"
 #include "core/fencing/answer.hpp"
 #include "core/fencing/device_use.hpp"
-#include "core/model/fence_cover.hpp"
-#include "core/model/option_names.hpp"
-#include "core/model/outcome_text.hpp"
-#include "core/model/virt_agent.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/config/virt_agent.hpp"
+#include "core/model/options/option_names.hpp"
+#include "core/model/reports/outcome_text.hpp"
 #include "core/xvm/host_address.hpp"
 
 namespace duet {

@@ -7,12 +7,12 @@
 #include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/text.hpp"
-#include "core/model/agent_calls.hpp"
-#include "core/model/finding_codes.hpp"
-#include "core/model/known_agents.hpp"
-#include "core/model/node_attributes.hpp"
-#include "core/model/node_health.hpp"
-#include "core/model/rule.hpp"
+#include "core/model/config/known_agents.hpp"
+#include "core/model/config/rule.hpp"
+#include "core/model/options/node_health.hpp"
+#include "core/model/reports/finding_codes.hpp"
+#include "core/model/state/agent_calls.hpp"
+#include "core/model/state/node_attributes.hpp"
 
 namespace duet {
 

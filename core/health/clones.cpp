@@ -8,11 +8,11 @@
 #include "core/base/format.hpp"
 #include "core/health/serving.hpp"
 #include "core/health/status_parts.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/finding_codes.hpp"
-#include "core/model/known_agents.hpp"
-#include "core/model/members.hpp"
-#include "core/model/node_attributes.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/known_agents.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/reports/finding_codes.hpp"
+#include "core/model/state/node_attributes.hpp"
 
 namespace duet {
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/base/format.hpp"
-#include "core/model/readiness.hpp"
+#include "core/model/state/readiness.hpp"
 
 namespace duet {
 

@@ -13,11 +13,11 @@
 #include "core/health/serving.hpp"
 #include "core/health/status_parts.hpp"
 #include "core/message/cut_off.hpp"
-#include "core/model/fence_cover.hpp"
-#include "core/model/finding_codes.hpp"
-#include "core/model/members.hpp"
-#include "core/model/options.hpp"
-#include "core/model/stateless.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/config/stateless.hpp"
+#include "core/model/options/options.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "core/policy/crash_loop.hpp"
 
 namespace duet {

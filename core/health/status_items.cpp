@@ -8,10 +8,10 @@
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
 #include "core/health/status_parts.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/fence_cover.hpp"
-#include "core/model/node_attributes.hpp"
-#include "core/model/options.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/options/options.hpp"
+#include "core/model/state/node_attributes.hpp"
 #include "core/policy/failure.hpp"
 
 namespace duet {

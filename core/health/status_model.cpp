@@ -9,9 +9,9 @@
 #include "core/health/clones.hpp"
 #include "core/health/slow_stops.hpp"
 #include "core/health/status_parts.hpp"
-#include "core/model/fence_cover.hpp"
-#include "core/model/group_order.hpp"
-#include "core/model/options.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/config/group_order.hpp"
+#include "core/model/options/options.hpp"
 #include "core/policy/plan.hpp"
 
 namespace duet {

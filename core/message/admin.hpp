@@ -10,9 +10,9 @@
 #include <vector>
 
 #include "core/base/error.hpp"
-#include "core/model/attribute.hpp"
-#include "core/model/config.hpp"
-#include "core/model/options.hpp"
+#include "core/model/config/config.hpp"
+#include "core/model/options/options.hpp"
+#include "core/model/state/attribute.hpp"
 
 namespace duet {
 

@@ -6,7 +6,7 @@
 #include <variant>
 #include <vector>
 
-#include "core/model/config.hpp"
+#include "core/model/config/config.hpp"
 
 namespace duet {
 

@@ -6,7 +6,7 @@
 
 #include "core/base/format.hpp"
 #include "core/message/ipc_compat.hpp"
-#include "core/model/outcome_text.hpp"
+#include "core/model/reports/outcome_text.hpp"
 
 namespace duet {
 

@@ -7,8 +7,8 @@
 #include <string_view>
 
 #include "core/message/planned_job.hpp"
-#include "core/model/outage_record.hpp"
-#include "core/model/state.hpp"
+#include "core/model/reports/outage_record.hpp"
+#include "core/model/state/state.hpp"
 
 namespace duet {
 

@@ -10,9 +10,9 @@
 
 #include "core/base/time.hpp"
 #include "core/message/resource_survey.hpp"
-#include "core/model/config.hpp"
-#include "core/model/readiness.hpp"
-#include "core/model/state.hpp"
+#include "core/model/config/config.hpp"
+#include "core/model/state/readiness.hpp"
+#include "core/model/state/state.hpp"
 
 namespace duet {
 

@@ -7,7 +7,7 @@
 
 #include "core/agentapi/agent_name.hpp"
 #include "core/base/format.hpp"
-#include "core/model/known_agents.hpp"
+#include "core/model/config/known_agents.hpp"
 
 namespace duet {
 

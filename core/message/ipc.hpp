@@ -13,7 +13,7 @@
 #include "core/message/event_facts.hpp"
 #include "core/message/ledger.hpp"
 #include "core/message/planned_job.hpp"
-#include "core/model/state.hpp"
+#include "core/model/state/state.hpp"
 
 namespace duet {
 

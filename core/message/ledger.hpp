@@ -11,8 +11,8 @@
 
 #include "core/base/bytes.hpp"
 #include "core/message/admin.hpp"
-#include "core/model/config.hpp"
-#include "core/model/state.hpp"
+#include "core/model/config/config.hpp"
+#include "core/model/state/state.hpp"
 
 namespace duet {
 

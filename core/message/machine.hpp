@@ -16,7 +16,7 @@
 #include "core/base/time.hpp"
 #include "core/message/planned_work.hpp"
 #include "core/message/resource_survey.hpp"
-#include "core/model/covered_files.hpp"
+#include "core/model/config/covered_files.hpp"
 #include "core/model/ids.hpp"
 
 namespace duet {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "core/model/readiness.hpp"
+#include "core/model/state/readiness.hpp"
 
 namespace duet {
 

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 
 namespace duet {
 

@@ -11,8 +11,8 @@
 #include "core/base/bytes.hpp"
 #include "core/message/admin.hpp"
 #include "core/message/delay_report.hpp"
-#include "core/model/outage_record.hpp"
-#include "core/model/state.hpp"
+#include "core/model/reports/outage_record.hpp"
+#include "core/model/state/state.hpp"
 
 namespace duet {
 

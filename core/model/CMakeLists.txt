@@ -1,13 +1,18 @@
 # SPDX-License-Identifier: Apache-2.0
 # core/model: configuration, shared state, plan and reasons.
 duet_library(model LAYER 1
-  SOURCES features.cpp finding.cpp fitness.cpp state_check.cpp
-          network_need.cpp outage_record.cpp stateless.cpp
-          config.cpp fence_cover.cpp maintenance.cpp option_tables.cpp options.cpp outcome_text.cpp properties.cpp
-          score.cpp similar.cpp state.cpp text.cpp validate.cpp validate_graph.cpp validate_objects.cpp
-          validate_values.cpp option_review.cpp alerts.cpp reason.cpp clone.cpp node_attributes.cpp rule.cpp
-          validate_clones.cpp without_effect.cpp migration.cpp
-          power_state.cpp service_check.cpp ties.cpp move.cpp node_health.cpp readiness.cpp temporary_stop.cpp
-          reference_node.cpp stop_time.cpp covered_files.cpp known_agents.cpp meta_options.cpp dlm.cpp
-          retry_options.cpp group_order.cpp public_phrases.cpp public_text.cpp operating_state.cpp own_address.cpp
+  SOURCES features.cpp reason.cpp score.cpp similar.cpp text.cpp
+          config/alerts.cpp config/clone.cpp config/config.cpp config/covered_files.cpp config/dlm.cpp
+          config/fence_cover.cpp config/group_order.cpp config/known_agents.cpp config/network_need.cpp
+          config/operating_state.cpp config/own_address.cpp config/power_state.cpp config/rule.cpp config/stateless.cpp
+          config/temporary_stop.cpp config/ties.cpp
+          options/maintenance.cpp options/meta_options.cpp options/node_health.cpp options/option_tables.cpp
+          options/options.cpp options/properties.cpp options/retry_options.cpp options/service_check.cpp
+          options/stop_time.cpp options/without_effect.cpp
+          state/fitness.cpp state/migration.cpp state/move.cpp state/node_attributes.cpp state/readiness.cpp
+          state/reference_node.cpp state/state.cpp state/state_check.cpp
+          validation/option_review.cpp validation/validate.cpp validation/validate_clones.cpp
+          validation/validate_graph.cpp validation/validate_objects.cpp validation/validate_values.cpp
+          reports/finding.cpp reports/outage_record.cpp reports/outcome_text.cpp reports/public_phrases.cpp
+          reports/public_text.cpp
   DEPENDS base)

@@ -6,7 +6,7 @@
 #include <span>
 #include <string_view>
 
-#include "core/model/config.hpp"
+#include "core/model/config/config.hpp"
 
 namespace duet {
 

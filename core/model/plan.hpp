@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "core/model/reason.hpp"
-#include "core/model/state.hpp"
+#include "core/model/state/state.hpp"
 
 namespace duet {
 

@@ -7,8 +7,8 @@
 #include <string_view>
 
 #include "core/base/text.hpp"
-#include "core/model/options.hpp"
-#include "core/model/state.hpp"
+#include "core/model/options/options.hpp"
+#include "core/model/state/state.hpp"
 
 namespace duet {
 

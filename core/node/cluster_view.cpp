@@ -3,7 +3,7 @@
 #include "core/node/cluster_view.hpp"
 
 #include "core/message/ipc_compat.hpp"
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 
 namespace duet::node {
 

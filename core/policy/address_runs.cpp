@@ -6,7 +6,7 @@
 #include <set>
 #include <tuple>
 
-#include "core/model/own_address.hpp"
+#include "core/model/config/own_address.hpp"
 #include "core/policy/crash_loop.hpp"
 
 namespace duet::policy {

@@ -2,7 +2,7 @@
 // See check_state.hpp.
 #include "core/policy/check_state.hpp"
 
-#include "core/model/service_check.hpp"
+#include "core/model/options/service_check.hpp"
 
 namespace duet {
 

@@ -4,7 +4,7 @@
 
 #include <cstdint>
 
-#include "core/model/state.hpp"
+#include "core/model/state/state.hpp"
 
 namespace duet {
 

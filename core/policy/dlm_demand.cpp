@@ -5,8 +5,8 @@
 #include <tuple>
 
 #include "core/base/format.hpp"
-#include "core/model/dlm.hpp"
-#include "core/model/maintenance.hpp"
+#include "core/model/config/dlm.hpp"
+#include "core/model/options/maintenance.hpp"
 
 namespace duet::policy {
 

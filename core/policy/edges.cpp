@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "core/base/format.hpp"
-#include "core/model/maintenance.hpp"
+#include "core/model/options/maintenance.hpp"
 #include "core/policy/deadlock.hpp"
 #include "core/policy/progress.hpp"
 #include "core/policy/takeover.hpp"

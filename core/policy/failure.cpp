@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "core/model/clone.hpp"
-#include "core/model/outcome_text.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/reports/outcome_text.hpp"
 #include "core/policy/role_results.hpp"
 
 namespace duet {

@@ -5,8 +5,8 @@
 
 #include <optional>
 
-#include "core/model/options.hpp"
-#include "core/model/state.hpp"
+#include "core/model/options/options.hpp"
+#include "core/model/state/state.hpp"
 
 namespace duet {
 

@@ -5,12 +5,12 @@
 #include <algorithm>
 #include <map>
 
-#include "core/model/clone.hpp"
-#include "core/model/fence_cover.hpp"
-#include "core/model/members.hpp"
-#include "core/model/migration.hpp"
-#include "core/model/service_check.hpp"
-#include "core/model/stateless.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/config/stateless.hpp"
+#include "core/model/options/service_check.hpp"
+#include "core/model/state/migration.hpp"
 #include "core/policy/check_state.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/plan.hpp"

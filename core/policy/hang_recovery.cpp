@@ -4,11 +4,11 @@
 
 #include <algorithm>
 
-#include "core/model/clone.hpp"
-#include "core/model/known_agents.hpp"
-#include "core/model/maintenance.hpp"
-#include "core/model/service_check.hpp"
-#include "core/model/ties.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/known_agents.hpp"
+#include "core/model/config/ties.hpp"
+#include "core/model/options/maintenance.hpp"
+#include "core/model/options/service_check.hpp"
 
 namespace duet {
 

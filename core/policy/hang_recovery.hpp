@@ -5,7 +5,7 @@
 // resource that is tied to it gets that mark too. The mark stays in the failure's record, and so outlasts the recovery.
 #pragma once
 
-#include "core/model/state.hpp"
+#include "core/model/state/state.hpp"
 
 namespace duet {
 

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "core/model/known_agents.hpp"
-#include "core/model/ties.hpp"
+#include "core/model/config/known_agents.hpp"
+#include "core/model/config/ties.hpp"
 #include "core/policy/verdict.hpp"
 
 namespace duet::policy {

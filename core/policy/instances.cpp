@@ -3,7 +3,7 @@
 #include "core/policy/instances.hpp"
 
 #include "core/base/mutant.hpp"
-#include "core/model/move.hpp"
+#include "core/model/state/move.hpp"
 
 namespace duet::policy {
 

@@ -6,7 +6,7 @@
 
 #include <optional>
 
-#include "core/model/state.hpp"
+#include "core/model/state/state.hpp"
 
 namespace duet::policy {
 

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/model/options.hpp"
+#include "core/model/options/options.hpp"
 #include "core/policy/assessment.hpp"
 
 namespace duet {

@@ -2,7 +2,7 @@
 // Resolves groups, clones and constraints to edges between the resources of the scheduler input (Picture).
 #include <algorithm>
 
-#include "core/model/group_order.hpp"
+#include "core/model/config/group_order.hpp"
 #include "core/policy/picture.hpp"
 
 namespace duet::policy {

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/base/format.hpp"
-#include "core/model/migration.hpp"
+#include "core/model/state/migration.hpp"
 
 namespace duet::policy {
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "core/agentapi/ocf_agent.hpp"
-#include "core/model/options.hpp"
-#include "core/model/outcome_text.hpp"
+#include "core/model/options/options.hpp"
+#include "core/model/reports/outcome_text.hpp"
 #include "core/policy/monitors.hpp"
 
 namespace duet {

@@ -2,7 +2,7 @@
 // Which bans end by themselves when the software of their resource is installed.
 #pragma once
 
-#include "core/model/state.hpp"
+#include "core/model/state/state.hpp"
 
 namespace duet {
 

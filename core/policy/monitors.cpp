@@ -6,8 +6,8 @@
 #include <map>
 
 #include "core/base/text.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/dlm.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/dlm.hpp"
 
 namespace duet {
 

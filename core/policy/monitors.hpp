@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "core/model/state.hpp"
+#include "core/model/state/state.hpp"
 
 namespace duet {
 

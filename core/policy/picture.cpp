@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <tuple>
 
-#include "core/model/fence_cover.hpp"
-#include "core/model/group_order.hpp"
-#include "core/model/node_attributes.hpp"
-#include "core/model/rule.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/config/group_order.hpp"
+#include "core/model/config/rule.hpp"
+#include "core/model/state/node_attributes.hpp"
 #include "core/policy/instances.hpp"
 
 namespace duet::policy {

@@ -11,8 +11,8 @@
 #include <string_view>
 #include <vector>
 
-#include "core/model/clone.hpp"
-#include "core/model/node_health.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/options/node_health.hpp"
 #include "core/model/plan.hpp"
 
 namespace duet::policy {

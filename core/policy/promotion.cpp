@@ -7,8 +7,8 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/mutant.hpp"
-#include "core/model/move.hpp"
-#include "core/model/node_attributes.hpp"
+#include "core/model/state/move.hpp"
+#include "core/model/state/node_attributes.hpp"
 #include "core/policy/role_results.hpp"
 #include "core/policy/verdict.hpp"
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/base/mutant.hpp"
-#include "core/model/clone.hpp"
+#include "core/model/config/clone.hpp"
 
 namespace duet {
 

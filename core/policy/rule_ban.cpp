@@ -9,9 +9,9 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/shell_word.hpp"
-#include "core/model/known_agents.hpp"
-#include "core/model/node_attributes.hpp"
-#include "core/model/rule.hpp"
+#include "core/model/config/known_agents.hpp"
+#include "core/model/config/rule.hpp"
+#include "core/model/state/node_attributes.hpp"
 
 namespace duet::policy {
 

@@ -4,10 +4,10 @@
 
 #include <set>
 
-#include "core/model/clone.hpp"
-#include "core/model/known_agents.hpp"
-#include "core/model/retry_options.hpp"
-#include "core/model/ties.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/known_agents.hpp"
+#include "core/model/config/ties.hpp"
+#include "core/model/options/retry_options.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/monitors.hpp"
 #include "core/policy/plan.hpp"

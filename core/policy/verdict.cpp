@@ -6,7 +6,7 @@
 
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/model/operating_state.hpp"
+#include "core/model/config/operating_state.hpp"
 #include "core/policy/crash_loop.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/promotion.hpp"

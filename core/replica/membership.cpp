@@ -7,11 +7,11 @@
 
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/maintenance.hpp"
-#include "core/model/migration.hpp"
-#include "core/model/options.hpp"
-#include "core/model/ties.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/ties.hpp"
+#include "core/model/options/maintenance.hpp"
+#include "core/model/options/options.hpp"
+#include "core/model/state/migration.hpp"
 
 namespace duet {
 

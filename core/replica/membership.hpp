@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "core/message/stream.hpp"
-#include "core/model/config.hpp"
-#include "core/model/state.hpp"
+#include "core/model/config/config.hpp"
+#include "core/model/state/state.hpp"
 
 namespace duet {
 

@@ -8,8 +8,8 @@
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
 #include "core/fencing/device.hpp"
-#include "core/model/fence_cover.hpp"
-#include "core/model/options.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/options/options.hpp"
 #include "core/sbd/settings.hpp"
 
 namespace duet::sbd {

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "core/model/config.hpp"
-#include "core/model/fitness.hpp"
+#include "core/model/config/config.hpp"
+#include "core/model/state/fitness.hpp"
 
 namespace duet::sbd {
 

@@ -6,7 +6,7 @@
 #include <cstdint>
 
 #include "core/base/time.hpp"
-#include "core/model/sbd_report.hpp"
+#include "core/model/state/sbd_report.hpp"
 
 namespace duet::sbd {
 

@@ -9,8 +9,8 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/options.hpp"
-#include "core/model/sbd_report.hpp"
+#include "core/model/options/options.hpp"
+#include "core/model/state/sbd_report.hpp"
 #include "core/sbd/margin.hpp"
 #include "core/sbd/settings.hpp"
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/base/text.hpp"
-#include "core/model/sbd_report.hpp"
+#include "core/model/state/sbd_report.hpp"
 
 namespace duet::sbd {
 

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/model/config.hpp"
+#include "core/model/config/config.hpp"
 #include "core/sbd/disk.hpp"
 
 namespace duet::sbd {

@@ -4,7 +4,7 @@
 
 #include "core/base/invariant.hpp"
 #include "core/base/limits.hpp"
-#include "core/model/node_attributes.hpp"
+#include "core/model/state/node_attributes.hpp"
 #include "core/state/writer.hpp"
 
 namespace duet {

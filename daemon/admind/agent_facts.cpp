@@ -7,7 +7,7 @@
 #include <filesystem>
 
 #include "core/agentapi/agent_name.hpp"
-#include "core/model/config.hpp"
+#include "core/model/config/config.hpp"
 #include "platform/follow/alert_call.hpp"
 #include "platform/process/agent_file.hpp"
 

@@ -8,7 +8,7 @@
 #include "core/base/digest.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/dlm.hpp"
+#include "core/model/config/dlm.hpp"
 #include "core/setup/corosync_links.hpp"
 #include "core/setup/corosync_reload.hpp"
 #include "core/setup/node_entries.hpp"

@@ -8,8 +8,8 @@
 #include "core/base/text.hpp"
 #include "core/codec/ipc_codec.hpp"
 #include "core/health/serving.hpp"
-#include "core/model/finding_codes.hpp"
-#include "core/model/option_names.hpp"
+#include "core/model/options/option_names.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "daemon/admind/time_limits.hpp"
 
 namespace duet::admind {

@@ -5,7 +5,7 @@
 #include <functional>
 #include <string>
 
-#include "core/model/config.hpp"
+#include "core/model/config/config.hpp"
 #include "platform/loop/loop.hpp"
 #include "platform/process/child.hpp"
 

@@ -4,7 +4,7 @@
 #include <set>
 #include <utility>
 
-#include "core/model/public_text.hpp"
+#include "core/model/reports/public_text.hpp"
 #include "daemon/alertd/saved_state.hpp"
 #include "status/json_text.hpp"
 

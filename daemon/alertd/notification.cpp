@@ -10,7 +10,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/outcome_text.hpp"
+#include "core/model/reports/outcome_text.hpp"
 #include "core/model/text.hpp"
 #include "status/event_json.hpp"
 #include "status/json_text.hpp"

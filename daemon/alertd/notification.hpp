@@ -10,7 +10,7 @@
 
 #include "core/health/status_model.hpp"
 #include "core/message/ipc.hpp"
-#include "core/model/alerts.hpp"
+#include "core/model/config/alerts.hpp"
 
 namespace duet::alertd {
 

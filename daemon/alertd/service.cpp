@@ -10,7 +10,7 @@
 
 #include "core/agentapi/kept_secrets.hpp"
 #include "core/base/format.hpp"
-#include "core/model/public_text.hpp"
+#include "core/model/reports/public_text.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/follow/alert_call.hpp"
 #include "platform/log/log.hpp"

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "core/base/limits.hpp"
-#include "core/model/finding_codes.hpp"
-#include "core/model/members.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "status/incidents.hpp"
 #include "status/moves.hpp"
 

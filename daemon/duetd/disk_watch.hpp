@@ -9,7 +9,7 @@
 #include <optional>
 #include <string>
 
-#include "core/model/fitness.hpp"
+#include "core/model/state/fitness.hpp"
 #include "platform/loop/loop.hpp"
 
 namespace duet {

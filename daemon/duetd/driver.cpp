@@ -19,7 +19,7 @@
 #include "core/codec/stream_codec.hpp"
 #include "core/message/alert.hpp"
 #include "core/message/cut_off.hpp"
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "core/setup/replacement.hpp"
 #include "daemon/duetd/cluster_check.hpp"
 #include "daemon/duetd/stored_view.hpp"

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "core/model/public_text.hpp"
+#include "core/model/reports/public_text.hpp"
 #include "core/node/node_core.hpp"
 #include "core/node/services/timeline.hpp"
 #include "daemon/duetd/alert_watch.hpp"

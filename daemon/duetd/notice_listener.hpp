@@ -12,7 +12,7 @@
 
 #include "core/base/ip_address.hpp"
 #include "core/message/exec.hpp"
-#include "core/model/config.hpp"
+#include "core/model/config/config.hpp"
 #include "core/xvm/notice.hpp"
 #include "platform/loop/loop.hpp"
 #include "platform/net/multicast_listener.hpp"

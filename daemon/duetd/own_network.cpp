@@ -9,8 +9,8 @@
 
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/finding_codes.hpp"
-#include "core/model/service_check.hpp"
+#include "core/model/options/service_check.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "platform/log/log.hpp"
 #include "platform/loop/worker_pool.hpp"
 

@@ -8,9 +8,9 @@
 
 #include "core/agentapi/secrets.hpp"
 #include "core/message/ipc_compat.hpp"
-#include "core/model/finding_codes.hpp"
-#include "core/model/known_agents.hpp"
-#include "core/model/service_check.hpp"
+#include "core/model/config/known_agents.hpp"
+#include "core/model/options/service_check.hpp"
+#include "core/model/reports/finding_codes.hpp"
 
 namespace duet {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/message/ipc.hpp"
-#include "core/model/public_text.hpp"
+#include "core/model/reports/public_text.hpp"
 
 namespace duet {
 

@@ -7,7 +7,7 @@
 #include <variant>
 
 #include "core/admin/admin.hpp"
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "core/replica/chain.hpp"
 #include "core/replica/history.hpp"
 #include "core/replica/membership.hpp"

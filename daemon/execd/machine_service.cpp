@@ -10,7 +10,7 @@
 #include "core/codec/exec_codec.hpp"
 #include "core/codec/machine_codec.hpp"
 #include "core/message/request_traits.hpp"
-#include "core/model/sbd_report.hpp"
+#include "core/model/state/sbd_report.hpp"
 #include "core/setup/corosync_format.hpp"
 #include "daemon/execd/machine/machine_reboot.hpp"
 #include "daemon/execd/machine/own_report.hpp"

@@ -17,7 +17,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/options.hpp"
+#include "core/model/options/options.hpp"
 #include "daemon/webd/built_in.hpp"
 #include "platform/clock/clock.hpp"
 #include "status/status_lines.hpp"

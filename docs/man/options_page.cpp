@@ -9,9 +9,9 @@
 #include <string_view>
 
 #include "core/base/format.hpp"
-#include "core/model/meta_options.hpp"
-#include "core/model/option_tables.hpp"
-#include "core/model/options.hpp"
+#include "core/model/options/meta_options.hpp"
+#include "core/model/options/option_tables.hpp"
+#include "core/model/options/options.hpp"
 
 namespace {
 

@@ -9,7 +9,7 @@
 
 #include "core/base/result.hpp"
 #include "core/base/time.hpp"
-#include "core/model/corosync_crypto.hpp"
+#include "core/model/config/corosync_crypto.hpp"
 #include "core/model/ids.hpp"
 
 namespace duet::corosync {

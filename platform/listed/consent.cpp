@@ -14,7 +14,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/readiness.hpp"
+#include "core/model/state/readiness.hpp"
 #include "platform/listed/list.hpp"
 #include "platform/process/durable_directory.hpp"
 #include "platform/process/write_file.hpp"

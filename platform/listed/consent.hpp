@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/base/result.hpp"
-#include "core/model/covered_files.hpp"
+#include "core/model/config/covered_files.hpp"
 
 namespace duet {
 

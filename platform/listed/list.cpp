@@ -15,7 +15,7 @@
 #include "core/base/format.hpp"
 #include "core/base/shell_word.hpp"
 #include "core/base/text.hpp"
-#include "core/model/readiness.hpp"
+#include "core/model/state/readiness.hpp"
 #include "platform/listed/consent.hpp"
 #include "platform/loop/unique_fd.hpp"
 #include "platform/process/listing.hpp"

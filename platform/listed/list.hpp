@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "core/base/result.hpp"
-#include "core/model/covered_files.hpp"
+#include "core/model/config/covered_files.hpp"
 #include "platform/loop/unique_fd.hpp"
 
 namespace duet {

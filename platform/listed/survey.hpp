@@ -5,7 +5,7 @@
 #include <string>
 
 #include "core/base/result.hpp"
-#include "core/model/covered_files.hpp"
+#include "core/model/config/covered_files.hpp"
 
 namespace duet {
 

@@ -46,7 +46,7 @@ def advice_faults(codes):
 
 
 def main():
-    rows = ROW.findall((ROOT / "core/model/finding_codes.inc").read_text(encoding="utf-8"))
+    rows = ROW.findall((ROOT / "core/model/reports/finding_codes.inc").read_text(encoding="utf-8"))
     page = INTRODUCTION
     for section, code, meaning in rows:
         page += f"\n## {section}\n\n| Code | Meaning |\n|---|---|\n" if section else f"| `{code}` | {meaning} |\n"

@@ -6,7 +6,7 @@
 #include "cli/formats/config_json_reader.hpp"
 #include "cli/formats/config_text.hpp"
 #include "core/admin/admin.hpp"
-#include "core/model/rule.hpp"
+#include "core/model/config/rule.hpp"
 #include "tests/fuzz/fuzz.hpp"
 
 int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {

@@ -5,9 +5,9 @@
 #include <algorithm>
 
 #include "core/base/format.hpp"
-#include "core/model/known_agents.hpp"
+#include "core/model/config/known_agents.hpp"
+#include "core/model/config/ties.hpp"
 #include "core/model/text.hpp"
-#include "core/model/ties.hpp"
 #include "core/policy/edges.hpp"
 #include "core/policy/phases.hpp"
 #include "core/policy/verdict.hpp"

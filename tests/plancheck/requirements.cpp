@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "core/model/group_order.hpp"
-#include "core/model/members.hpp"
-#include "core/model/without_effect.hpp"
+#include "core/model/config/group_order.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/options/without_effect.hpp"
 
 namespace duet::plancheck {
 

@@ -5,7 +5,7 @@
 #include <map>
 
 #include "core/base/format.hpp"
-#include "core/model/members.hpp"
+#include "core/model/config/members.hpp"
 #include "core/policy/verdict.hpp"
 #include "tests/plancheck/check_plan.hpp"
 #include "tests/plancheck/requirements.hpp"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Under maintenance a human stops a service where it runs and starts it on the other node, by hand. Nothing watches
 // over it then; when maintenance ends duetd looks at everything before it does anything (S11).
-#include "core/model/options.hpp"
+#include "core/model/options/options.hpp"
 #include "tests/sim/world.hpp"
 
 namespace duet::sim {

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/base/format.hpp"
-#include "core/model/members.hpp"
+#include "core/model/config/members.hpp"
 #include "tests/sim/request_parts.hpp"
 
 namespace duet::sim {

@@ -8,7 +8,7 @@
 #include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
 #include "core/message/run_event.hpp"
-#include "core/model/node_attributes.hpp"
+#include "core/model/state/node_attributes.hpp"
 #include "tests/checker/model.hpp"
 
 namespace duet::sim {

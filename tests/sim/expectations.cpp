@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <map>
 
-#include "core/model/clone.hpp"
-#include "core/model/members.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/members.hpp"
 #include "tests/sim/requests.hpp"
 
 namespace duet::sim {

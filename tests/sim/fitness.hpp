@@ -2,7 +2,7 @@
 // What duet-execd and duetd's watch of the disks find on a simulated node.
 #pragma once
 
-#include "core/model/fitness.hpp"
+#include "core/model/state/fitness.hpp"
 
 namespace duet::sim {
 

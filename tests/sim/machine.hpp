@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "core/model/state.hpp"
+#include "core/model/state/state.hpp"
 #include "core/trace/trace.hpp"
 #include "tests/sim/scheduler.hpp"
 

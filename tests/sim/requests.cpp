@@ -6,10 +6,10 @@
 #include <utility>
 
 #include "core/base/format.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/maintenance.hpp"
-#include "core/model/members.hpp"
-#include "core/model/stateless.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/config/stateless.hpp"
+#include "core/model/options/maintenance.hpp"
 #include "tests/sim/request_parts.hpp"
 
 namespace duet::sim {

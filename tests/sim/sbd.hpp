@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-#include "core/model/sbd_report.hpp"
+#include "core/model/state/sbd_report.hpp"
 #include "tests/sim/fence.hpp"
 
 namespace duet::sim {

@@ -6,7 +6,7 @@
 #include <array>
 
 #include "core/base/format.hpp"
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "core/policy/leaving.hpp"
 #include "core/policy/plan.hpp"
 #include "tests/sim/requests.hpp"

@@ -15,11 +15,11 @@
 #include "core/base/format.hpp"
 #include "core/base/ip_address.hpp"
 #include "core/base/text.hpp"
-#include "core/model/fence_cover.hpp"
-#include "core/model/known_agents.hpp"
-#include "core/model/meta_options.hpp"
-#include "core/model/option_tables.hpp"
-#include "core/model/options.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/config/known_agents.hpp"
+#include "core/model/options/meta_options.hpp"
+#include "core/model/options/option_tables.hpp"
+#include "core/model/options/options.hpp"
 
 namespace duet::cli {
 

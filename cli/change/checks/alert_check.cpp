@@ -13,7 +13,7 @@
 #include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/url_text.hpp"
-#include "core/model/alerts.hpp"
+#include "core/model/config/alerts.hpp"
 #include "platform/process/agent_file.hpp"
 
 namespace duet::cli {

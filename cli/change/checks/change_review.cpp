@@ -15,8 +15,8 @@
 #include "cli/words/arguments.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/model/option_review.hpp"
-#include "core/model/stateless.hpp"
+#include "core/model/config/stateless.hpp"
+#include "core/model/validation/option_review.hpp"
 
 namespace duet::cli {
 

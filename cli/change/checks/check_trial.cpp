@@ -9,8 +9,8 @@
 #include "core/base/format.hpp"
 #include "core/health/serving.hpp"
 #include "core/message/request_traits.hpp"
-#include "core/model/service_check.hpp"
-#include "core/model/ties.hpp"
+#include "core/model/config/ties.hpp"
+#include "core/model/options/service_check.hpp"
 
 namespace duet::cli {
 

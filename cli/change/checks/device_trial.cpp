@@ -17,8 +17,8 @@
 #include "core/fencing/device.hpp"
 #include "core/fencing/device_check.hpp"
 #include "core/fencing/trial.hpp"
-#include "core/model/fence_cover.hpp"
-#include "core/model/virt_agent.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/config/virt_agent.hpp"
 #include "core/xvm/agent_options.hpp"
 
 namespace duet::cli {

@@ -7,9 +7,9 @@
 #include "cli/change/commit/removal.hpp"
 #include "cli/words/lookup.hpp"
 #include "core/base/format.hpp"
-#include "core/model/dlm.hpp"
-#include "core/model/options.hpp"
-#include "core/model/ties.hpp"
+#include "core/model/config/dlm.hpp"
+#include "core/model/config/ties.hpp"
+#include "core/model/options/options.hpp"
 #include "core/policy/leaving.hpp"
 
 namespace duet::cli {

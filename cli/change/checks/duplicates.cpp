@@ -10,8 +10,8 @@
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/known_agents.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/known_agents.hpp"
 
 namespace duet::cli {
 

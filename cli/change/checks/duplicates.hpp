@@ -4,7 +4,7 @@
 
 #include "cli/agents/catalog.hpp"
 #include "cli/words/objection.hpp"
-#include "core/model/config.hpp"
+#include "core/model/config/config.hpp"
 
 namespace duet::cli {
 

@@ -7,7 +7,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
 #include "core/base/ip_address.hpp"
-#include "core/model/virt_agent.hpp"
+#include "core/model/config/virt_agent.hpp"
 
 namespace duet::cli {
 

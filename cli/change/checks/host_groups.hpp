@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "cli/shell/shell.hpp"
-#include "core/model/fence_cover.hpp"
+#include "core/model/config/fence_cover.hpp"
 #include "core/setup/corosync_conf.hpp"
 
 namespace duet::cli {

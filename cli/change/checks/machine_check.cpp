@@ -11,8 +11,8 @@
 #include "core/agentapi/agent_name.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/model/finding_codes.hpp"
-#include "core/model/known_agents.hpp"
+#include "core/model/config/known_agents.hpp"
+#include "core/model/reports/finding_codes.hpp"
 
 namespace duet::cli {
 

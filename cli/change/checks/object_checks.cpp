@@ -14,8 +14,8 @@
 #include "cli/words/arguments.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
-#include "core/model/fence_cover.hpp"
-#include "core/model/options.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/options/options.hpp"
 
 namespace duet::cli {
 

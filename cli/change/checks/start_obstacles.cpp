@@ -13,9 +13,9 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/doctor/doctor.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/known_agents.hpp"
-#include "core/model/ties.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/known_agents.hpp"
+#include "core/model/config/ties.hpp"
 #include "core/setup/network.hpp"
 
 namespace duet::cli {

@@ -8,7 +8,7 @@
 #include "cli/change/checks/machine_check.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/model/known_agents.hpp"
+#include "core/model/config/known_agents.hpp"
 
 namespace duet::cli {
 

@@ -10,8 +10,8 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/members.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/members.hpp"
 
 namespace duet::cli {
 

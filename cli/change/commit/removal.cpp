@@ -13,8 +13,8 @@
 #include "core/admin/admin.hpp"
 #include "core/base/format.hpp"
 #include "core/health/serving.hpp"
-#include "core/model/members.hpp"
-#include "core/model/ties.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/config/ties.hpp"
 #include "core/policy/failure.hpp"
 
 namespace duet::cli {

@@ -7,7 +7,7 @@
 #include <tuple>
 
 #include "core/base/format.hpp"
-#include "core/model/members.hpp"
+#include "core/model/config/members.hpp"
 
 namespace duet::cli {
 

@@ -11,9 +11,9 @@
 #include "cli/words/words.hpp"
 #include "core/admin/admin.hpp"
 #include "core/base/format.hpp"
-#include "core/model/members.hpp"
-#include "core/model/option_names.hpp"
-#include "core/model/temporary_stop.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/config/temporary_stop.hpp"
+#include "core/model/options/option_names.hpp"
 
 namespace duet::cli {
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // TemporaryStop: disables resources for the rest of a command, and enables them again if that fails or is interrupted.
-// If the command dies, the cluster does so (core/model/temporary_stop.hpp).
+// If the command dies, the cluster does so (core/model/config/temporary_stop.hpp).
 #pragma once
 
 #include "cli/change/change.hpp"

@@ -7,9 +7,9 @@
 #include "cli/change/change.hpp"
 #include "core/base/format.hpp"
 #include "core/health/status_parts.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/service_check.hpp"
-#include "core/model/ties.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/ties.hpp"
+#include "core/model/options/service_check.hpp"
 #include "core/policy/failure.hpp"
 
 namespace duet::cli {

@@ -14,9 +14,9 @@
 #include "core/base/format.hpp"
 #include "core/fencing/device_parameters.hpp"
 #include "core/message/secret_use.hpp"
-#include "core/model/alerts.hpp"
-#include "core/model/options.hpp"
-#include "core/model/stateless.hpp"
+#include "core/model/config/alerts.hpp"
+#include "core/model/config/stateless.hpp"
+#include "core/model/options/options.hpp"
 
 namespace duet::cli {
 

@@ -3,8 +3,8 @@
 #pragma once
 
 #include "cli/shell/config_file.hpp"
-#include "core/model/config.hpp"
-#include "core/model/operating_state.hpp"
+#include "core/model/config/config.hpp"
+#include "core/model/config/operating_state.hpp"
 
 namespace duet::cli {
 

@@ -11,8 +11,8 @@
 #include "core/agentapi/secrets.hpp"
 #include "core/base/format.hpp"
 #include "core/base/limits.hpp"
-#include "core/model/alerts.hpp"
-#include "core/model/rule.hpp"
+#include "core/model/config/alerts.hpp"
+#include "core/model/config/rule.hpp"
 
 namespace duet::cli {
 

@@ -7,7 +7,7 @@
 #include <set>
 #include <string_view>
 
-#include "core/model/config.hpp"
+#include "core/model/config/config.hpp"
 
 namespace duet::cli {
 

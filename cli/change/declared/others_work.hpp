@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "cli/shell/shell.hpp"
-#include "core/model/operating_state.hpp"
+#include "core/model/config/operating_state.hpp"
 
 namespace duet::cli {
 

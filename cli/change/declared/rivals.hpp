@@ -2,8 +2,8 @@
 // Objects of a file that replace one of the cluster, although their ids differ.
 #pragma once
 
-#include "core/model/config.hpp"
-#include "core/model/operating_state.hpp"
+#include "core/model/config/config.hpp"
+#include "core/model/config/operating_state.hpp"
 
 namespace duet::cli {
 

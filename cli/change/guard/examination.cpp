@@ -16,8 +16,8 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/ties.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/ties.hpp"
 
 namespace duet::cli {
 

@@ -9,8 +9,8 @@
 #include "core/base/format.hpp"
 #include "core/health/clones.hpp"
 #include "core/health/status_parts.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/service_check.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/options/service_check.hpp"
 #include "core/policy/monitors.hpp"
 
 namespace duet::cli {

@@ -19,8 +19,8 @@
 #include "core/admin/admin.hpp"
 #include "core/base/format.hpp"
 #include "core/base/ip_address.hpp"
-#include "core/model/fence_cover.hpp"
-#include "core/model/options.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/options/options.hpp"
 #include "core/setup/corosync_conf.hpp"
 
 namespace duet::cli {

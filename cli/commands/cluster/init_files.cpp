@@ -9,7 +9,7 @@
 #include "cli/commands/cluster/surveys.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
-#include "core/model/readiness.hpp"
+#include "core/model/state/readiness.hpp"
 
 namespace duet::cli {
 

@@ -11,9 +11,9 @@
 #include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/health/status_model.hpp"
-#include "core/model/members.hpp"
-#include "core/model/option_names.hpp"
-#include "core/model/options.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/options/option_names.hpp"
+#include "core/model/options/options.hpp"
 
 namespace duet::cli {
 

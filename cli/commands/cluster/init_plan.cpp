@@ -10,13 +10,13 @@
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
 #include "core/base/ip_address.hpp"
-#include "core/model/group_order.hpp"
-#include "core/model/members.hpp"
-#include "core/model/service_check.hpp"
-#include "core/model/stateless.hpp"
-#include "core/model/temporary_stop.hpp"
-#include "core/model/tickle.hpp"
-#include "core/model/ties.hpp"
+#include "core/model/config/group_order.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/config/stateless.hpp"
+#include "core/model/config/temporary_stop.hpp"
+#include "core/model/config/ties.hpp"
+#include "core/model/options/service_check.hpp"
+#include "core/model/options/tickle.hpp"
 
 namespace duet::cli {
 

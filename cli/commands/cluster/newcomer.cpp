@@ -9,8 +9,8 @@
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
 #include "core/doctor/doctor.hpp"
-#include "core/model/known_agents.hpp"
-#include "core/model/maintenance.hpp"
+#include "core/model/config/known_agents.hpp"
+#include "core/model/options/maintenance.hpp"
 #include "core/setup/replacement.hpp"
 
 namespace duet::cli {

@@ -10,7 +10,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/model/readiness.hpp"
+#include "core/model/state/readiness.hpp"
 #include "core/xvm/request.hpp"
 #include "platform/listed/consent.hpp"
 #include "platform/listed/list.hpp"

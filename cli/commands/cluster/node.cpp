@@ -12,9 +12,9 @@
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/model/node_attributes.hpp"
-#include "core/model/option_names.hpp"
-#include "core/model/options.hpp"
+#include "core/model/options/option_names.hpp"
+#include "core/model/options/options.hpp"
+#include "core/model/state/node_attributes.hpp"
 
 namespace duet::cli {
 

@@ -19,7 +19,7 @@
 #include "core/base/digest.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/fence_cover.hpp"
+#include "core/model/config/fence_cover.hpp"
 #include "core/sbd/judgement.hpp"
 #include "core/sbd/settings.hpp"
 #include "core/setup/setup_check.hpp"

@@ -15,7 +15,7 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/model/options.hpp"
+#include "core/model/options/options.hpp"
 
 namespace duet::cli {
 

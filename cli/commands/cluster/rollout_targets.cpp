@@ -11,7 +11,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/readiness.hpp"
+#include "core/model/state/readiness.hpp"
 #include "platform/listed/consent.hpp"
 
 namespace duet::cli {

@@ -4,7 +4,7 @@
 
 #include "cli/commands/cluster/administer.hpp"
 #include "core/base/format.hpp"
-#include "core/model/readiness.hpp"
+#include "core/model/state/readiness.hpp"
 
 namespace duet::cli {
 

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "cli/shell/shell.hpp"
-#include "core/model/covered_files.hpp"
+#include "core/model/config/covered_files.hpp"
 
 namespace duet::cli {
 

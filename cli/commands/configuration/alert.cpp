@@ -16,7 +16,7 @@
 #include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/model/alerts.hpp"
+#include "core/model/config/alerts.hpp"
 
 namespace duet::cli {
 

@@ -12,7 +12,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/limits.hpp"
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "platform/process/read_file.hpp"
 
 namespace duet::cli {

@@ -19,10 +19,10 @@
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
 #include "core/codec/config_codec.hpp"
-#include "core/model/alerts.hpp"
-#include "core/model/options.hpp"
-#include "core/model/readiness.hpp"
-#include "core/model/rule.hpp"
+#include "core/model/config/alerts.hpp"
+#include "core/model/config/rule.hpp"
+#include "core/model/options/options.hpp"
+#include "core/model/state/readiness.hpp"
 
 namespace duet::cli {
 

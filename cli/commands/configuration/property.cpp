@@ -15,10 +15,10 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/lone_start.hpp"
-#include "core/model/meta_options.hpp"
-#include "core/model/options.hpp"
-#include "core/model/without_effect.hpp"
+#include "core/model/options/lone_start.hpp"
+#include "core/model/options/meta_options.hpp"
+#include "core/model/options/options.hpp"
+#include "core/model/options/without_effect.hpp"
 
 namespace duet::cli {
 

@@ -7,7 +7,7 @@
 #include "cli/commands/configuration/known_config.hpp"
 #include "cli/formats/config_text.hpp"
 #include "cli/words/lookup.hpp"
-#include "core/model/members.hpp"
+#include "core/model/config/members.hpp"
 #include "status/daemon_lines.hpp"
 
 namespace duet::cli {

@@ -27,7 +27,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/members.hpp"
+#include "core/model/config/members.hpp"
 
 namespace duet::cli {
 

@@ -13,9 +13,9 @@
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/members.hpp"
-#include "core/model/options.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/options/options.hpp"
 #include "core/model/text.hpp"
 
 namespace duet::cli {

@@ -10,8 +10,8 @@
 #include "cli/words/patterns.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/rule.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/rule.hpp"
 #include "core/model/text.hpp"
 
 namespace duet::cli {

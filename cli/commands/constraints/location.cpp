@@ -13,7 +13,7 @@
 #include "core/admin/admin.hpp"
 #include "core/base/crc32c.hpp"
 #include "core/base/format.hpp"
-#include "core/model/rule.hpp"
+#include "core/model/config/rule.hpp"
 
 namespace duet::cli {
 

@@ -6,9 +6,9 @@
 
 #include "core/base/format.hpp"
 #include "core/health/status_model.hpp"
-#include "core/model/finding_codes.hpp"
-#include "core/model/readiness.hpp"
-#include "core/model/reference_node.hpp"
+#include "core/model/reports/finding_codes.hpp"
+#include "core/model/state/readiness.hpp"
+#include "core/model/state/reference_node.hpp"
 
 namespace duet::cli {
 

@@ -13,9 +13,9 @@
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/model/fence_cover.hpp"
-#include "core/model/option_review.hpp"
-#include "core/model/options.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/options/options.hpp"
+#include "core/model/validation/option_review.hpp"
 #include "status/moves.hpp"
 #include "status/why_text.hpp"
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/base/format.hpp"
-#include "core/model/clone.hpp"
+#include "core/model/config/clone.hpp"
 #include "core/model/text.hpp"
 
 namespace duet::cli {

@@ -9,8 +9,8 @@
 
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
-#include "core/model/fence_cover.hpp"
-#include "core/model/finding_codes.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "core/xvm/panic_advice.hpp"
 #include "platform/process/listing.hpp"
 #include "platform/process/read_file.hpp"

@@ -16,7 +16,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/members.hpp"
+#include "core/model/config/members.hpp"
 #include "status/events.hpp"
 #include "status/overview.hpp"
 #include "status/status_json.hpp"

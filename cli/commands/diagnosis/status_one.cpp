@@ -7,7 +7,7 @@
 #include "cli/words/lookup.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/model/members.hpp"
+#include "core/model/config/members.hpp"
 #include "status/events.hpp"
 #include "status/quotes.hpp"
 #include "status/status_json.hpp"

@@ -14,8 +14,8 @@
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
 #include "core/health/status_model.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/members.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/members.hpp"
 
 namespace duet::cli {
 

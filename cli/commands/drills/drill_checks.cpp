@@ -7,7 +7,7 @@
 #include "cli/commands/diagnosis/outlook.hpp"
 #include "core/base/format.hpp"
 #include "core/health/status_model.hpp"
-#include "core/model/fence_cover.hpp"
+#include "core/model/config/fence_cover.hpp"
 #include "core/policy/forecast.hpp"
 
 namespace duet::cli {

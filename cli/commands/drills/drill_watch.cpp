@@ -9,8 +9,8 @@
 #include "core/health/clones.hpp"
 #include "core/health/status_model.hpp"
 #include "core/message/ipc_compat.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/members.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/members.hpp"
 #include "status/incidents.hpp"
 
 namespace duet::cli {

@@ -13,7 +13,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/fence_cover.hpp"
+#include "core/model/config/fence_cover.hpp"
 #include "core/sbd/judgement.hpp"
 #include "core/sbd/preparation.hpp"
 #include "core/sbd/settings.hpp"

@@ -23,8 +23,8 @@
 #include "core/base/format.hpp"
 #include "core/fencing/device_parameters.hpp"
 #include "core/health/status_parts.hpp"
-#include "core/model/fence_cover.hpp"
-#include "core/model/option_names.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/options/option_names.hpp"
 #include "status/status_json.hpp"
 
 namespace duet::cli {

@@ -18,7 +18,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/virt_agent.hpp"
+#include "core/model/config/virt_agent.hpp"
 #include "core/xvm/request.hpp"
 #include "status/json_text.hpp"
 

@@ -12,8 +12,8 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/fencing/trial.hpp"
-#include "core/model/fence_cover.hpp"
-#include "core/model/virt_agent.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/config/virt_agent.hpp"
 #include "status/json_text.hpp"
 
 namespace duet::cli {

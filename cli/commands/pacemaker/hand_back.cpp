@@ -10,8 +10,8 @@
 #include "cli/commands/handlers.hpp"
 #include "cli/shell/waiting.hpp"
 #include "core/base/escape.hpp"
-#include "core/model/dlm.hpp"
-#include "core/model/options.hpp"
+#include "core/model/config/dlm.hpp"
+#include "core/model/options/options.hpp"
 
 namespace duet::cli {
 

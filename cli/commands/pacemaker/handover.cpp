@@ -10,9 +10,9 @@
 #include "core/base/digest.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/agent_calls.hpp"
-#include "core/model/node_attributes.hpp"
-#include "core/model/node_health.hpp"
+#include "core/model/options/node_health.hpp"
+#include "core/model/state/agent_calls.hpp"
+#include "core/model/state/node_attributes.hpp"
 
 namespace duet::cli {
 

@@ -12,9 +12,9 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/corosync_crypto.hpp"
-#include "core/model/node_attributes.hpp"
-#include "core/model/options.hpp"
+#include "core/model/config/corosync_crypto.hpp"
+#include "core/model/options/options.hpp"
+#include "core/model/state/node_attributes.hpp"
 
 namespace duet::cli {
 

@@ -12,7 +12,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/options.hpp"
+#include "core/model/options/options.hpp"
 
 namespace duet::cli {
 

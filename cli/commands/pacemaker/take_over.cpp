@@ -17,7 +17,7 @@
 #include "core/admin/admin.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/model/fence_cover.hpp"
+#include "core/model/config/fence_cover.hpp"
 
 namespace duet::cli {
 

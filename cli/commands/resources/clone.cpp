@@ -14,9 +14,9 @@
 #include "core/admin/admin.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/format.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/members.hpp"
-#include "core/model/option_tables.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/options/option_tables.hpp"
 
 namespace duet::cli {
 

@@ -13,7 +13,7 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
-#include "core/model/members.hpp"
+#include "core/model/config/members.hpp"
 #include "core/policy/plan.hpp"
 
 namespace duet::cli {

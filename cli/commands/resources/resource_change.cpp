@@ -16,14 +16,14 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/format.hpp"
 #include "core/health/clones.hpp"
-#include "core/model/agent_calls.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/members.hpp"
-#include "core/model/node_attributes.hpp"
-#include "core/model/operating_state.hpp"
-#include "core/model/option_names.hpp"
-#include "core/model/options.hpp"
-#include "core/model/ties.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/config/operating_state.hpp"
+#include "core/model/config/ties.hpp"
+#include "core/model/options/option_names.hpp"
+#include "core/model/options/options.hpp"
+#include "core/model/state/agent_calls.hpp"
+#include "core/model/state/node_attributes.hpp"
 
 namespace duet::cli {
 

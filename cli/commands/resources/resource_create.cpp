@@ -21,12 +21,12 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/group_order.hpp"
-#include "core/model/members.hpp"
-#include "core/model/option_names.hpp"
-#include "core/model/options.hpp"
-#include "core/model/stateless.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/group_order.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/config/stateless.hpp"
+#include "core/model/options/option_names.hpp"
+#include "core/model/options/options.hpp"
 
 namespace duet::cli {
 

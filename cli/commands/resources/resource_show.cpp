@@ -19,7 +19,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/model/members.hpp"
+#include "core/model/config/members.hpp"
 #include "core/model/text.hpp"
 #include "status/status_json.hpp"
 #include "status/status_lines.hpp"

@@ -11,8 +11,8 @@
 #include "cli/render/result_json.hpp"
 #include "cli/words/lookup.hpp"
 #include "core/base/format.hpp"
-#include "core/model/members.hpp"
-#include "core/model/options.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/options/options.hpp"
 
 namespace duet::cli {
 

@@ -14,7 +14,7 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
-#include "core/model/agent_calls.hpp"
+#include "core/model/state/agent_calls.hpp"
 
 namespace duet::cli {
 

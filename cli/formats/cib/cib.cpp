@@ -14,7 +14,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/option_review.hpp"
+#include "core/model/validation/option_review.hpp"
 
 namespace duet::cli {
 

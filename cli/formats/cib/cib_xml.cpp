@@ -14,9 +14,9 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/alerts.hpp"
-#include "core/model/members.hpp"
-#include "core/model/rule.hpp"
+#include "core/model/config/alerts.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/config/rule.hpp"
 #include "core/model/text.hpp"
 #include "status/time_text.hpp"
 

@@ -8,8 +8,8 @@
 #include "cli/words/resource_sets.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
-#include "core/model/constraint_id.hpp"
-#include "core/model/members.hpp"
+#include "core/model/config/constraint_id.hpp"
+#include "core/model/config/members.hpp"
 #include "core/model/text.hpp"
 
 namespace duet::cli {

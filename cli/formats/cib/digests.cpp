@@ -8,7 +8,7 @@
 #include "core/base/digest.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/options.hpp"
+#include "core/model/options/options.hpp"
 
 namespace duet::cli {
 

@@ -11,7 +11,7 @@
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/text.hpp"
-#include "core/model/clone.hpp"
+#include "core/model/config/clone.hpp"
 #include "core/model/text.hpp"
 #include "core/policy/failure.hpp"
 

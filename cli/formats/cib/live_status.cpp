@@ -3,7 +3,7 @@
 #include "cli/formats/cib/live_status.hpp"
 
 #include "core/base/format.hpp"
-#include "core/model/agent_calls.hpp"
+#include "core/model/state/agent_calls.hpp"
 
 namespace duet::cli {
 

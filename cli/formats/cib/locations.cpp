@@ -10,9 +10,9 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/members.hpp"
-#include "core/model/operating_state.hpp"
-#include "core/model/rule.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/config/operating_state.hpp"
+#include "core/model/config/rule.hpp"
 
 namespace duet::cli {
 

@@ -10,8 +10,8 @@
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/options.hpp"
-#include "core/model/without_effect.hpp"
+#include "core/model/options/options.hpp"
+#include "core/model/options/without_effect.hpp"
 
 namespace duet::cli {
 

@@ -9,8 +9,8 @@
 #include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/text.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/without_effect.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/options/without_effect.hpp"
 
 namespace duet::cli {
 

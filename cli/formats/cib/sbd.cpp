@@ -4,7 +4,7 @@
 #include "cli/formats/cib/reading.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/options.hpp"
+#include "core/model/options/options.hpp"
 #include "core/sbd/judgement.hpp"
 #include "core/sbd/settings.hpp"
 

@@ -7,8 +7,8 @@
 #include "cli/formats/cib/history.hpp"
 #include "cli/words/lookup.hpp"
 #include "core/base/format.hpp"
-#include "core/model/node_attributes.hpp"
-#include "core/model/option_names.hpp"
+#include "core/model/options/option_names.hpp"
+#include "core/model/state/node_attributes.hpp"
 #include "core/policy/forecast.hpp"
 
 namespace duet::cli {

@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "cli/words/failure.hpp"
-#include "core/model/config.hpp"
+#include "core/model/config/config.hpp"
 #include "core/xml/document.hpp"
 
 namespace duet::cli {

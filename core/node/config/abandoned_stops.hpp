@@ -5,7 +5,7 @@
 #include <set>
 #include <vector>
 
-#include "core/model/temporary_stop.hpp"
+#include "core/model/config/temporary_stop.hpp"
 #include "core/node/config/request_table.hpp"
 
 namespace duet::node {

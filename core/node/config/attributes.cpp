@@ -9,9 +9,9 @@
 #include "core/base/invariant.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
-#include "core/model/node_attributes.hpp"
-#include "core/model/node_health.hpp"
-#include "core/model/ties.hpp"
+#include "core/model/config/ties.hpp"
+#include "core/model/options/node_health.hpp"
+#include "core/model/state/node_attributes.hpp"
 
 namespace duet::node {
 

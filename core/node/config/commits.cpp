@@ -8,8 +8,8 @@
 #include "core/base/format.hpp"
 #include "core/base/mutant.hpp"
 #include "core/base/url_text.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/ties.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/ties.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/starting.hpp"
 

@@ -3,7 +3,7 @@
 #include "core/node/config/local_resources.hpp"
 
 #include "core/base/format.hpp"
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 
 namespace duet::node {
 

@@ -8,7 +8,7 @@
 #include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/codec/stream_codec.hpp"
-#include "core/model/option_names.hpp"
+#include "core/model/options/option_names.hpp"
 #include "core/replica/membership.hpp"
 
 namespace duet::node {

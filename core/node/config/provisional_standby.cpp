@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/base/format.hpp"
-#include "core/model/option_names.hpp"
+#include "core/model/options/option_names.hpp"
 
 namespace duet::node {
 

@@ -4,7 +4,7 @@
 
 #include "core/base/duration_text.hpp"
 #include "core/base/format.hpp"
-#include "core/model/option_names.hpp"
+#include "core/model/options/option_names.hpp"
 #include "core/node/config/commits.hpp"
 
 namespace duet::node {

@@ -3,7 +3,7 @@
 #include "core/node/fencing/common_host.hpp"
 
 #include "core/base/mutant.hpp"
-#include "core/model/fence_cover.hpp"
+#include "core/model/config/fence_cover.hpp"
 
 namespace duet::node {
 

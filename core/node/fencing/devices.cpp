@@ -10,8 +10,8 @@
 #include "core/fencing/device.hpp"
 #include "core/fencing/device_use.hpp"
 #include "core/fencing/target_list.hpp"
-#include "core/model/fence_cover.hpp"
-#include "core/model/virt_agent.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/config/virt_agent.hpp"
 
 namespace duet::node {
 

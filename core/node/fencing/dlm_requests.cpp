@@ -4,9 +4,9 @@
 
 #include "core/base/duration_text.hpp"
 #include "core/base/format.hpp"
-#include "core/model/dlm.hpp"
-#include "core/model/options.hpp"
-#include "core/model/validate_parts.hpp"
+#include "core/model/config/dlm.hpp"
+#include "core/model/options/options.hpp"
+#include "core/model/validation/validate_parts.hpp"
 
 namespace duet::node {
 

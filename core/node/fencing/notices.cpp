@@ -8,7 +8,7 @@
 #include "core/base/invariant.hpp"
 #include "core/base/mutant.hpp"
 #include "core/base/text.hpp"
-#include "core/model/fence_cover.hpp"
+#include "core/model/config/fence_cover.hpp"
 #include "core/xvm/host_mark.hpp"
 
 namespace duet::node {

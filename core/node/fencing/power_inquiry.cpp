@@ -9,8 +9,8 @@
 #include "core/base/limits.hpp"
 #include "core/fencing/answer.hpp"
 #include "core/fencing/device_use.hpp"
-#include "core/model/fence_cover.hpp"
-#include "core/model/virt_agent.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/config/virt_agent.hpp"
 
 namespace duet::node {
 

@@ -6,8 +6,8 @@
 #include <charconv>
 
 #include "core/base/format.hpp"
-#include "core/model/fence_cover.hpp"
-#include "core/model/finding_codes.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/reports/finding_codes.hpp"
 
 namespace duet::node {
 

@@ -6,7 +6,7 @@
 
 #include "core/base/format.hpp"
 #include "core/base/limits.hpp"
-#include "core/model/fence_cover.hpp"
+#include "core/model/config/fence_cover.hpp"
 
 namespace duet::node {
 

@@ -6,7 +6,7 @@
 
 #include "core/base/format.hpp"
 #include "core/fencing/device_use.hpp"
-#include "core/model/fence_cover.hpp"
+#include "core/model/config/fence_cover.hpp"
 #include "core/replica/membership.hpp"
 
 namespace duet::node {

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/base/limits.hpp"
-#include "core/model/lone_start.hpp"
+#include "core/model/options/lone_start.hpp"
 #include "core/replica/membership.hpp"
 
 namespace duet::node {

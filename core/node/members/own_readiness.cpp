@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/model/reference_node.hpp"
+#include "core/model/state/reference_node.hpp"
 
 namespace duet::node {
 

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "core/message/planned_job.hpp"
-#include "core/model/readiness.hpp"
+#include "core/model/state/readiness.hpp"
 #include "core/node/services/component.hpp"
 
 namespace duet::node {

@@ -3,7 +3,7 @@
 #include "core/node/members/succession.hpp"
 
 #include "core/base/format.hpp"
-#include "core/model/maintenance.hpp"
+#include "core/model/options/maintenance.hpp"
 #include "core/replica/membership.hpp"
 
 namespace duet::node {

@@ -5,9 +5,9 @@
 
 #include <algorithm>
 
-#include "core/model/lost_carrier.hpp"
-#include "core/model/own_address.hpp"
-#include "core/model/readiness.hpp"
+#include "core/model/config/own_address.hpp"
+#include "core/model/state/lost_carrier.hpp"
+#include "core/model/state/readiness.hpp"
 
 namespace duet::node {
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <set>
 
-#include "core/model/network_need.hpp"
-#include "core/model/ties.hpp"
+#include "core/model/config/network_need.hpp"
+#include "core/model/config/ties.hpp"
 #include "core/policy/missing_software.hpp"
 #include "core/replica/membership.hpp"
 

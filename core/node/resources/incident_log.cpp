@@ -7,11 +7,11 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/message/ipc_compat.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/lost_carrier.hpp"
-#include "core/model/members.hpp"
-#include "core/model/move.hpp"
-#include "core/model/service_check.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/options/service_check.hpp"
+#include "core/model/state/lost_carrier.hpp"
+#include "core/model/state/move.hpp"
 #include "core/node/resources/move_reason.hpp"
 
 namespace duet::node {

@@ -6,10 +6,10 @@
 #include <tuple>
 #include <utility>
 
-#include "core/model/lost_carrier.hpp"
-#include "core/model/maintenance.hpp"
-#include "core/model/network_need.hpp"
-#include "core/model/service_check.hpp"
+#include "core/model/config/network_need.hpp"
+#include "core/model/options/maintenance.hpp"
+#include "core/model/options/service_check.hpp"
+#include "core/model/state/lost_carrier.hpp"
 #include "core/node/resources/operations.hpp"
 #include "core/policy/hang_recovery.hpp"
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "core/base/format.hpp"
-#include "core/model/members.hpp"
-#include "core/model/ties.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/config/ties.hpp"
 #include "core/policy/trouble.hpp"
 
 namespace duet::node {

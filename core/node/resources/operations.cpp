@@ -10,12 +10,12 @@
 #include "core/base/limits.hpp"
 #include "core/fencing/answer.hpp"
 #include "core/message/run_event.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/maintenance.hpp"
-#include "core/model/outcome_text.hpp"
-#include "core/model/own_address.hpp"
-#include "core/model/service_check.hpp"
-#include "core/model/stop_time.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/own_address.hpp"
+#include "core/model/options/maintenance.hpp"
+#include "core/model/options/service_check.hpp"
+#include "core/model/options/stop_time.hpp"
+#include "core/model/reports/outcome_text.hpp"
 
 namespace duet::node {
 

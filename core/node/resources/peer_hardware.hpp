@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "core/fencing/device.hpp"
-#include "core/model/state.hpp"
+#include "core/model/state/state.hpp"
 
 namespace duet::node {
 

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "core/message/ipc.hpp"
-#include "core/model/outage_record.hpp"
+#include "core/model/reports/outage_record.hpp"
 
 namespace duet::node {
 

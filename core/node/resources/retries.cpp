@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "core/base/limits.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/service_check.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/options/service_check.hpp"
 #include "core/policy/crash_loop.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/role_results.hpp"

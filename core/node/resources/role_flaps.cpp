@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "core/base/format.hpp"
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 
 namespace duet::node {
 

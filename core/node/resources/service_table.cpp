@@ -6,9 +6,9 @@
 #include <set>
 
 #include "core/health/serving.hpp"
-#include "core/model/clone.hpp"
-#include "core/model/members.hpp"
-#include "core/model/temporary_stop.hpp"
+#include "core/model/config/clone.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/config/temporary_stop.hpp"
 #include "core/policy/check_state.hpp"
 
 namespace duet::node {

@@ -6,7 +6,7 @@
 #include <map>
 #include <vector>
 
-#include "core/model/state.hpp"
+#include "core/model/state/state.hpp"
 
 namespace duet::node {
 

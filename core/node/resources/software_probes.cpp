@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/model/maintenance.hpp"
+#include "core/model/options/maintenance.hpp"
 #include "core/node/resources/operations.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/missing_software.hpp"

@@ -9,7 +9,7 @@
 #include <set>
 #include <vector>
 
-#include "core/model/stateless.hpp"
+#include "core/model/config/stateless.hpp"
 #include "core/node/services/component.hpp"
 #include "core/state/writer.hpp"
 

@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "core/message/gated_units.hpp"
-#include "core/model/maintenance.hpp"
-#include "core/model/readiness.hpp"
+#include "core/model/options/maintenance.hpp"
+#include "core/model/state/readiness.hpp"
 
 namespace duet::node {
 

@@ -7,8 +7,8 @@
 #include "core/admin/admin.hpp"
 #include "core/base/format.hpp"
 #include "core/base/mutant.hpp"
-#include "core/model/dlm.hpp"
-#include "core/model/option_names.hpp"
+#include "core/model/config/dlm.hpp"
+#include "core/model/options/option_names.hpp"
 #include "core/replica/membership.hpp"
 
 namespace duet::node {

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "core/message/exec.hpp"
-#include "core/model/state.hpp"
+#include "core/model/state/state.hpp"
 
 namespace duet::node {
 

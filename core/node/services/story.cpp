@@ -6,7 +6,7 @@
 
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/model/ties.hpp"
+#include "core/model/config/ties.hpp"
 
 namespace duet::node {
 

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "core/model/corosync_crypto.hpp"
+#include "core/model/config/corosync_crypto.hpp"
 #include "core/setup/corosync_guard.hpp"
 #include "core/setup/corosync_tree.hpp"
 #include "core/xvm/secret.hpp"

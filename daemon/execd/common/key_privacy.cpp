@@ -16,7 +16,7 @@
 #include "core/base/format.hpp"
 #include "core/base/wipe.hpp"
 #include "core/message/machine.hpp"
-#include "core/model/virt_agent.hpp"
+#include "core/model/config/virt_agent.hpp"
 #include "core/xvm/agent_options.hpp"
 #include "platform/log/log.hpp"
 #include "platform/loop/unique_fd.hpp"

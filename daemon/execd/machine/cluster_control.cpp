@@ -5,7 +5,7 @@
 #include <string_view>
 #include <utility>
 
-#include "core/model/sbd_report.hpp"
+#include "core/model/state/sbd_report.hpp"
 #include "daemon/execd/common/settings.hpp"
 #include "platform/clock/clock.hpp"
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "core/model/readiness.hpp"
+#include "core/model/state/readiness.hpp"
 #include "daemon/execd/readiness/verdict.hpp"
 #include "platform/net/connections.hpp"
 #include "platform/net/listeners.hpp"

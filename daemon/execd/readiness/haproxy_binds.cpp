@@ -10,7 +10,7 @@
 
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/readiness.hpp"
+#include "core/model/state/readiness.hpp"
 
 namespace duet::execd {
 

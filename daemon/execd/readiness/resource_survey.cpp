@@ -10,7 +10,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/known_agents.hpp"
+#include "core/model/config/known_agents.hpp"
 #include "daemon/execd/readiness/resource_units.hpp"
 #include "daemon/execd/readiness/unit_needs.hpp"
 

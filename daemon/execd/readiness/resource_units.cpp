@@ -8,7 +8,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/message/gated_units.hpp"
-#include "core/model/known_agents.hpp"
+#include "core/model/config/known_agents.hpp"
 #include "platform/units/started_units.hpp"
 
 namespace duet::execd {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "core/base/result.hpp"
-#include "core/model/config.hpp"
+#include "core/model/config/config.hpp"
 #include "platform/process/child.hpp"
 
 namespace duet::execd {

@@ -9,7 +9,7 @@
 
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/model/known_agents.hpp"
+#include "core/model/config/known_agents.hpp"
 #include "daemon/execd/readiness/unit_process.hpp"
 
 namespace duet::execd {

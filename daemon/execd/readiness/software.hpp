@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "core/model/readiness.hpp"
+#include "core/model/state/readiness.hpp"
 #include "daemon/execd/readiness/service_test.hpp"
 #include "platform/units/inspection.hpp"
 

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "core/model/readiness.hpp"
+#include "core/model/state/readiness.hpp"
 
 namespace duet::execd {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "core/model/config.hpp"
+#include "core/model/config/config.hpp"
 #include "platform/process/child.hpp"
 #include "platform/units/inspection.hpp"
 

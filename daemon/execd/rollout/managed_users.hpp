@@ -7,7 +7,7 @@
 #include <set>
 #include <vector>
 
-#include "core/model/readiness.hpp"
+#include "core/model/state/readiness.hpp"
 #include "daemon/execd/common/planned_moves.hpp"
 #include "daemon/execd/common/settings.hpp"
 #include "daemon/execd/rollout/file_steps.hpp"

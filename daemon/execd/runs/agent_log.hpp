@@ -8,7 +8,7 @@
 #include <string_view>
 
 #include "core/base/time.hpp"
-#include "core/model/public_text.hpp"
+#include "core/model/reports/public_text.hpp"
 #include "platform/log/log.hpp"
 #include "platform/log/rate_limit.hpp"
 

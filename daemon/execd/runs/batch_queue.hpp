@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "core/model/config.hpp"
+#include "core/model/config/config.hpp"
 #include "platform/loop/loop.hpp"
 
 namespace duet::execd {

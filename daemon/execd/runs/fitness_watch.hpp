@@ -6,7 +6,7 @@
 #include <memory>
 #include <string>
 
-#include "core/model/fitness.hpp"
+#include "core/model/state/fitness.hpp"
 #include "daemon/execd/runs/places.hpp"
 #include "daemon/execd/runs/supervised.hpp"
 #include "platform/units/unit_manager.hpp"

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/agentapi/ocf_agent.hpp"
-#include "core/model/known_agents.hpp"
+#include "core/model/config/known_agents.hpp"
 #include "platform/net/network.hpp"
 #include "platform/net/secondaries.hpp"
 

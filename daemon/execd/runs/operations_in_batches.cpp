@@ -7,7 +7,7 @@
 
 #include "core/agentapi/ocf_batch.hpp"
 #include "core/base/format.hpp"
-#include "core/model/outcome_text.hpp"
+#include "core/model/reports/outcome_text.hpp"
 #include "daemon/execd/runs/operations.hpp"
 #include "daemon/execd/runs/run_protocol.hpp"
 #include "platform/log/log.hpp"

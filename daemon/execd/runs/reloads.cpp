@@ -7,7 +7,7 @@
 
 #include "core/agentapi/metadata_scan.hpp"
 #include "core/agentapi/ocf_agent.hpp"
-#include "core/model/options.hpp"
+#include "core/model/options/options.hpp"
 #include "platform/clock/clock.hpp"
 
 namespace duet::execd {

@@ -8,7 +8,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/limits.hpp"
-#include "core/model/outcome_text.hpp"
+#include "core/model/reports/outcome_text.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/log/log.hpp"
 

@@ -23,7 +23,7 @@
 #include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/shell_word.hpp"
-#include "core/model/stop_time.hpp"
+#include "core/model/options/stop_time.hpp"
 #include "daemon/execd/runs/agent_command.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/log/log.hpp"

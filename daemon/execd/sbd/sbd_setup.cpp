@@ -10,7 +10,7 @@
 #include "core/base/limits.hpp"
 #include "core/base/shell_word.hpp"
 #include "core/base/text.hpp"
-#include "core/model/sbd_report.hpp"
+#include "core/model/state/sbd_report.hpp"
 #include "core/sbd/preparation.hpp"
 #include "daemon/execd/sbd/sbd_process.hpp"
 #include "platform/process/agent_file.hpp"

@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-#include "core/model/sbd_report.hpp"
+#include "core/model/state/sbd_report.hpp"
 #include "daemon/execd/sbd/sbd_disk_reader.hpp"
 #include "daemon/execd/sbd/sbd_process.hpp"
 

@@ -6,7 +6,7 @@
 
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/base/escape.hpp"
-#include "core/model/known_agents.hpp"
+#include "core/model/config/known_agents.hpp"
 #include "daemon/execd/watches/address_questions.hpp"
 #include "platform/loop/worker_pool.hpp"
 #include "platform/net/neighbourhood.hpp"

@@ -2,7 +2,7 @@
 // Tries a service check apart from the resource's own checker: before a change of it, and in a roll-out.
 #pragma once
 
-#include "core/model/service_check.hpp"
+#include "core/model/options/service_check.hpp"
 
 namespace duet::execd {
 

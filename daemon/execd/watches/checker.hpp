@@ -5,7 +5,7 @@
 #include <functional>
 #include <string>
 
-#include "core/model/service_check.hpp"
+#include "core/model/options/service_check.hpp"
 #include "platform/loop/loop.hpp"
 #include "platform/process/child.hpp"
 

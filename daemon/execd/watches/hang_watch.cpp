@@ -10,7 +10,7 @@
 
 #include "core/agentapi/agent_name.hpp"
 #include "core/agentapi/ocf_agent.hpp"
-#include "core/model/known_agents.hpp"
+#include "core/model/config/known_agents.hpp"
 #include "daemon/execd/runs/agent_command.hpp"
 #include "platform/log/log.hpp"
 #include "platform/loop/worker_pool.hpp"

@@ -8,7 +8,7 @@
 #include <set>
 #include <string>
 
-#include "core/model/lost_carrier.hpp"
+#include "core/model/state/lost_carrier.hpp"
 #include "daemon/execd/watches/network_returns.hpp"
 #include "platform/loop/loop.hpp"
 

@@ -9,7 +9,7 @@
 #include <string>
 
 #include "core/message/exec.hpp"
-#include "core/model/network_need.hpp"
+#include "core/model/config/network_need.hpp"
 #include "platform/net/network.hpp"
 
 namespace duet::execd {

@@ -7,7 +7,7 @@
 #include <thread>
 
 #include "core/base/format.hpp"
-#include "core/model/tickle.hpp"
+#include "core/model/options/tickle.hpp"
 #include "daemon/execd/runs/agent_command.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/log/log.hpp"

@@ -13,7 +13,7 @@ _SENTENCE = re.compile(rf"\b(?:reason|finding|warning|check)(?:\.|->)(?:text|fix
 _READERS = {
     "cli/agents/operations.cpp": "Started", "cli/change/commit/temporary_stop.cpp": "Stopped",
     "cli/commands/resources/resource_change.cpp": "Stopped", "cli/formats/cib/status.cpp": "online",
-    "cli/words/arguments.cpp": "Stopped", "core/model/fence_cover.cpp": "Stopped",
+    "cli/words/arguments.cpp": "Stopped", "core/model/config/fence_cover.cpp": "Stopped",
     "core/node/config/overrides.cpp": "Stopped", "core/node/config/unconfirmed.cpp": "Stopped",
 }
 

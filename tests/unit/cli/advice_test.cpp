@@ -2,7 +2,7 @@
 // The remedies that `why` suggests for a missing node, their order, and what the commands do on a lone node.
 #include "status/advice.hpp"
 
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 

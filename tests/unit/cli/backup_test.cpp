@@ -4,7 +4,7 @@
 #include <fstream>
 
 #include "core/agentapi/kept_secrets.hpp"
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "platform/process/read_file.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Nothing is accepted and then ignored: an option has its effect, is refused, or warns.
-#include "core/model/option_tables.hpp"
-#include "core/model/options.hpp"
+#include "core/model/options/option_tables.hpp"
+#include "core/model/options/options.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 

@@ -5,7 +5,7 @@
 
 #include "cli/commands/pacemaker/other_names.hpp"
 #include "cli/words/words.hpp"
-#include "core/model/group_order.hpp"
+#include "core/model/config/group_order.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/cib_samples.hpp"
 #include "tests/unit/cli/fixture.hpp"

@@ -4,7 +4,7 @@
 
 #include "cli/render/doctor_text.hpp"
 #include "core/codec/ipc_codec.hpp"
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 

@@ -10,8 +10,8 @@
 #include "cli/grammar/help.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/text.hpp"
-#include "core/model/option_tables.hpp"
-#include "core/model/options.hpp"
+#include "core/model/options/option_tables.hpp"
+#include "core/model/options/options.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 

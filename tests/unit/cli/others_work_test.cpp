@@ -3,8 +3,8 @@
 #include <nlohmann/json.hpp>
 
 #include "core/admin/admin.hpp"
-#include "core/model/options.hpp"
-#include "core/model/temporary_stop.hpp"
+#include "core/model/config/temporary_stop.hpp"
+#include "core/model/options/options.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 #include "tests/unit/cli/plan_file.hpp"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The rule of docs/safe-changes.md: what is refused, what asks to stop a service, and what is never refused.
-#include "core/model/node_attributes.hpp"
+#include "core/model/state/node_attributes.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 

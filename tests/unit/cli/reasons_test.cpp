@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The reasons in `status`, `why` and `--wait`: what they quote, announce and advise.
 #include "core/message/ipc_compat.hpp"
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 

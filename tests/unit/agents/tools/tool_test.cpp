@@ -2,8 +2,8 @@
 // The output and exit codes that agents expect of Pacemaker's programs, and that DRBD expects of its handlers.
 #include "agents/tools/tool.hpp"
 
-#include "core/model/agent_calls.hpp"
-#include "core/model/node_attributes.hpp"
+#include "core/model/state/agent_calls.hpp"
+#include "core/model/state/node_attributes.hpp"
 #include "tests/catch.hpp"
 
 namespace duet::tools {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The settings that are restored when a temporary stop ends.
-#include "core/model/temporary_stop.hpp"
+#include "core/model/config/temporary_stop.hpp"
 #include "tests/unit/core/admin/sample.hpp"
 
 namespace duet::test {

@@ -4,7 +4,7 @@
 
 #include "core/base/limits.hpp"
 #include "core/codec/config_codec.hpp"
-#include "core/model/options.hpp"
+#include "core/model/options/options.hpp"
 #include "tests/catch.hpp"
 
 using namespace duet;

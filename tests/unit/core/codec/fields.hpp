@@ -23,7 +23,7 @@
 #include "core/message/machine.hpp"
 #include "core/message/setup.hpp"
 #include "core/message/stream.hpp"
-#include "core/model/config_fields.hpp"
+#include "core/model/config/config_fields.hpp"
 
 namespace duet::test {
 

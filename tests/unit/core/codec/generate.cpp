@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "core/model/config_fields.hpp"
-#include "core/model/finding_codes.hpp"
+#include "core/model/config/config_fields.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "core/model/text.hpp"
 
 namespace duet::test {

@@ -93,7 +93,7 @@ class Generator {
 
   AgentRef agent();
   Operation operation();
-  /// A struct of core/model/config_fields.hpp.
+  /// A struct of core/model/config/config_fields.hpp.
   template <class Struct>
   Struct listed();
   template <class Format, class Value>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Random but valid requests to duetd, and its replies.
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "tests/unit/core/codec/generate.hpp"
 
 namespace duet::test {

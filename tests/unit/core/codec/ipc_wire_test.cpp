@@ -2,7 +2,7 @@
 // What requests and replies of the local IPC may not contain.
 #include "core/codec/ipc_wire.hpp"
 
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/core/codec/refusals.hpp"
 #include "tests/unit/core/codec/samples.hpp"

@@ -2,7 +2,7 @@
 // Which fence devices die with a host.
 #include "core/doctor/hosts.hpp"
 
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "tests/unit/core/doctor/pair.hpp"
 
 namespace duet::doctor {

@@ -2,7 +2,7 @@
 // How findings are told: by area, once for both nodes.
 #include "core/doctor/report.hpp"
 
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "tests/catch.hpp"
 
 namespace duet::doctor {

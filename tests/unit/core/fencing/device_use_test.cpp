@@ -2,7 +2,7 @@
 // Which nodes a fence device is used for: never one for which it might act on the wrong machine.
 #include "core/fencing/device_use.hpp"
 
-#include "core/model/fence_cover.hpp"
+#include "core/model/config/fence_cover.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/core/fencing/agent_kinds.hpp"
 

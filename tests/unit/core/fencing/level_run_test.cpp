@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Which calls each kind of fence agent gets, and what the history may claim afterwards.
-#include "core/model/fence_cover.hpp"
+#include "core/model/config/fence_cover.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/core/fencing/agent_kinds.hpp"
 #include "tests/unit/core/fencing/fencer_support.hpp"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The health of a clone.
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "tests/unit/core/health/served_pair.hpp"
 
 namespace duet {

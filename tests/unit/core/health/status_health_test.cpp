@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Which reasons the health has, and in which order.
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "tests/unit/core/health/served_pair.hpp"
 
 namespace duet {

@@ -2,7 +2,7 @@
 // Which secrets a node must not drop.
 #include "core/message/secret_use.hpp"
 
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "tests/catch.hpp"
 
 namespace duet {

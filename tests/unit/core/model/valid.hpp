@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <string_view>
 
-#include "core/model/options.hpp"
+#include "core/model/options/options.hpp"
 
 namespace duet::test {
 

@@ -3,7 +3,7 @@
 #include <random>
 
 #include "core/admin/admin.hpp"
-#include "core/model/members.hpp"
+#include "core/model/config/members.hpp"
 #include "tests/unit/core/node/pair.hpp"
 
 namespace duet::test {

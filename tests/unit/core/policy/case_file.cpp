@@ -9,7 +9,7 @@
 
 #include "core/base/duration_text.hpp"
 #include "core/base/format.hpp"
-#include "core/model/clone.hpp"
+#include "core/model/config/clone.hpp"
 #include "core/model/text.hpp"
 #include "core/policy/forecast.hpp"
 #include "core/policy/plan.hpp"

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "core/model/group_order.hpp"
+#include "core/model/config/group_order.hpp"
 #include "core/policy/forecast.hpp"
 #include "tests/unit/core/policy/helpers.hpp"
 #include "tests/unit/core/policy/random_cluster.hpp"

@@ -7,7 +7,7 @@
 #include <set>
 #include <sstream>
 
-#include "core/model/options.hpp"
+#include "core/model/options/options.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/core/policy/case_file.hpp"
 

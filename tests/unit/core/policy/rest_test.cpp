@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "core/base/format.hpp"
-#include "core/model/members.hpp"
+#include "core/model/config/members.hpp"
 #include "core/policy/forecast.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/core/policy/helpers.hpp"

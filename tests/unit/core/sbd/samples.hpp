@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "core/model/sbd_report.hpp"
+#include "core/model/state/sbd_report.hpp"
 #include "core/sbd/disk.hpp"
 
 namespace duet::test {

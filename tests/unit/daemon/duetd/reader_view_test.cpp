@@ -3,7 +3,7 @@
 #include "daemon/duetd/reader_view.hpp"
 
 #include "core/codec/ipc_codec.hpp"
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "daemon/duetd/ipc_service.hpp"
 #include "tests/catch.hpp"
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A temporary stop is reverted when the command that made it dies.
-#include "core/model/temporary_stop.hpp"
+#include "core/model/config/temporary_stop.hpp"
 #include "tests/unit/core/node/pair.hpp"
 
 namespace duet::test {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The attributes that agents write: when a write is answered, and how it reaches the other node.
-#include "core/model/node_attributes.hpp"
+#include "core/model/state/node_attributes.hpp"
 #include "tests/unit/core/node/database.hpp"
 
 namespace duet::test {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // A dampened attribute takes effect after its delay, on both nodes together.
-#include "core/model/node_attributes.hpp"
+#include "core/model/state/node_attributes.hpp"
 #include "tests/unit/core/node/database.hpp"
 
 namespace duet::test {

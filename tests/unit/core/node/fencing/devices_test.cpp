@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Health of fence devices: when they are checked, what both nodes know of it, and that nothing starts before one
 // answered.
-#include "core/model/fence_cover.hpp"
+#include "core/model/config/fence_cover.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/core/node/pair.hpp"
 

@@ -4,7 +4,7 @@
 #include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/codec/stream_codec.hpp"
-#include "core/model/finding_codes.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "core/replica/chain.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/core/node/pair.hpp"

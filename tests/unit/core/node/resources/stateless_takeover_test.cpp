@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "core/health/status_model.hpp"
-#include "core/model/finding_codes.hpp"
-#include "core/model/stateless.hpp"
+#include "core/model/config/stateless.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "core/policy/forecast.hpp"
 #include "tests/unit/core/node/pair.hpp"
 
