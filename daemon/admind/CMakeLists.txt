@@ -3,13 +3,17 @@
 # them.
 configure_file(version.hpp.in "${PROJECT_BINARY_DIR}/generated/daemon/admind/version.hpp" @ONLY)
 duet_library(admind_parts LAYER 7
-  SOURCES agent_facts.cpp agent_secrets.cpp attempt_limit.cpp change_corosync.cpp changes.cpp job_board.cpp
-          command_parts.cpp command_service.cpp commands.cpp connected_nodes.cpp control_nodes.cpp daemon.cpp
-          duetd_questions.cpp examination.cpp exchange.cpp facts.cpp key_desk.cpp listening.cpp local_node.cpp
-          lookup.cpp machine.cpp memory.cpp neighbours.cpp nodes.cpp options.cpp pair_hosts.cpp pairing_desk.cpp
-          peer_service.cpp peer_supply.cpp set_up_cluster.cpp tls_introducer.cpp unit_facts.cpp corosync_transition.cpp
-          newcomer.cpp ring_facts.cpp client_lists.cpp errand.cpp reboot_desk.cpp reboot_run.cpp roll_out.cpp
-          secret_keeper.cpp
+  SOURCES client_lists.cpp command_parts.cpp commands.cpp daemon.cpp options.cpp
+          common/errand.cpp common/machine.cpp common/memory.cpp common/nodes.cpp common/secret_keeper.cpp
+          transport/command_service.cpp transport/connected_nodes.cpp transport/exchange.cpp transport/listening.cpp
+          transport/local_node.cpp transport/lookup.cpp transport/peer_service.cpp
+          pairing/attempt_limit.cpp pairing/key_desk.cpp pairing/pair_hosts.cpp pairing/pairing_desk.cpp
+          pairing/tls_introducer.cpp
+          facts/agent_facts.cpp facts/duetd_questions.cpp facts/examination.cpp facts/facts.cpp facts/neighbours.cpp
+          facts/ring_facts.cpp facts/unit_facts.cpp
+          setup/agent_secrets.cpp setup/change_corosync.cpp setup/changes.cpp setup/control_nodes.cpp
+          setup/corosync_transition.cpp setup/newcomer.cpp setup/peer_supply.cpp setup/set_up_cluster.cpp
+          jobs/job_board.cpp jobs/reboot_desk.cpp jobs/reboot_run.cpp jobs/roll_out.cpp
   DEPENDS agentapi base clock codec corosync follow ipc log loop message model net nodename process service setup tls
           health units
   LINKS Threads::Threads)

@@ -6,7 +6,7 @@
 #include <sstream>
 
 #include "daemon/admind/commands.hpp"
-#include "daemon/admind/time_limits.hpp"
+#include "daemon/admind/common/time_limits.hpp"
 #include "platform/net/network.hpp"
 
 namespace duet::admind {

@@ -8,8 +8,8 @@
 #include <mutex>
 #include <set>
 
-#include "daemon/admind/machine.hpp"
-#include "daemon/admind/nodes.hpp"
+#include "daemon/admind/common/machine.hpp"
+#include "daemon/admind/common/nodes.hpp"
 #include "platform/net/connections.hpp"
 
 namespace duet::admind {

@@ -9,7 +9,7 @@
 #include "core/setup/corosync_conf.hpp"
 #include "core/setup/corosync_format.hpp"
 #include "daemon/admind/commands.hpp"
-#include "daemon/admind/time_limits.hpp"
+#include "daemon/admind/common/time_limits.hpp"
 #include "platform/clock/random.hpp"
 
 namespace duet::admind {

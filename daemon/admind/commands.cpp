@@ -3,12 +3,12 @@
 #include "daemon/admind/commands.hpp"
 
 #include "core/base/overload.hpp"
-#include "daemon/admind/corosync_transition.hpp"
-#include "daemon/admind/job_board.hpp"
-#include "daemon/admind/new_id.hpp"
-#include "daemon/admind/patience.hpp"
-#include "daemon/admind/roll_out.hpp"
-#include "daemon/admind/time_limits.hpp"
+#include "daemon/admind/common/new_id.hpp"
+#include "daemon/admind/common/patience.hpp"
+#include "daemon/admind/common/time_limits.hpp"
+#include "daemon/admind/jobs/job_board.hpp"
+#include "daemon/admind/jobs/roll_out.hpp"
+#include "daemon/admind/setup/corosync_transition.hpp"
 #include "platform/corosync/control.hpp"
 
 namespace duet::admind {

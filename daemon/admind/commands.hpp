@@ -8,13 +8,13 @@
 #include <vector>
 
 #include "core/message/setup.hpp"
-#include "daemon/admind/changes.hpp"
-#include "daemon/admind/introduction.hpp"
-#include "daemon/admind/key_desk.hpp"
-#include "daemon/admind/machine.hpp"
-#include "daemon/admind/memory.hpp"
-#include "daemon/admind/nodes.hpp"
-#include "daemon/admind/secret_keeper.hpp"
+#include "daemon/admind/common/machine.hpp"
+#include "daemon/admind/common/memory.hpp"
+#include "daemon/admind/common/nodes.hpp"
+#include "daemon/admind/common/secret_keeper.hpp"
+#include "daemon/admind/pairing/introduction.hpp"
+#include "daemon/admind/pairing/key_desk.hpp"
+#include "daemon/admind/setup/changes.hpp"
 
 namespace duet::admind {
 

@@ -7,11 +7,11 @@
 #include <utility>
 
 #include "core/setup/host_change.hpp"
-#include "daemon/admind/connected_nodes.hpp"
-#include "daemon/admind/corosync_transition.hpp"
-#include "daemon/admind/facts.hpp"
-#include "daemon/admind/peer_supply.hpp"
-#include "daemon/admind/roll_out.hpp"
+#include "daemon/admind/facts/facts.hpp"
+#include "daemon/admind/jobs/roll_out.hpp"
+#include "daemon/admind/setup/corosync_transition.hpp"
+#include "daemon/admind/setup/peer_supply.hpp"
+#include "daemon/admind/transport/connected_nodes.hpp"
 #include "platform/ipc/listen.hpp"
 #include "platform/log/log.hpp"
 #include "platform/loop/worker_pool.hpp"

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "core/base/result.hpp"
-#include "daemon/admind/listening.hpp"
+#include "daemon/admind/transport/listening.hpp"
 
 namespace duet::admind {
 

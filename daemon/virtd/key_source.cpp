@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// See key_source.hpp. The other half is daemon/admind/key_desk.cpp.
+// See key_source.hpp. The other half is daemon/admind/pairing/key_desk.cpp.
 #include "daemon/virtd/key_source.hpp"
 
 #include <unistd.h>

@@ -18,7 +18,7 @@
 #include "core/codec/event_codec.hpp"
 #include "core/codec/handover_codec.hpp"
 #include "core/node/node_core.hpp"
-#include "daemon/admind/memory.hpp"
+#include "daemon/admind/common/memory.hpp"
 #include "daemon/alertd/saved_state.hpp"
 #include "daemon/duetd/stored_view.hpp"
 #include "daemon/execd/rollout/file_steps.hpp"

@@ -61,7 +61,7 @@ class Functions:
     _WRAPPERS = [("daemon/execd/readiness/server_processes.cpp", name) for name in ('"sh"', '"bash"')]
     # R24: duetd, duet-execd and the agents never wait for a name server. These may, or ask for numbers only.
     _LOOKUP = re.compile(r"\b(?:getaddrinfo|gethostbyname\w*|res_n?query)\s*\(")
-    _MAY_LOOK_UP = ("daemon/admind/lookup.cpp", "daemon/virtd/name_lookup.cpp", "platform/tls/endpoint.cpp")
+    _MAY_LOOK_UP = ("daemon/admind/transport/lookup.cpp", "daemon/virtd/name_lookup.cpp", "platform/tls/endpoint.cpp")
     # Each mechanism, what to use instead, and the files that need it directly.
     _MECHANISMS = (
         # These watch their program from an event loop or beside other work.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // node reboot: the command, and the steps of duet-admind on views of the tutorial's cluster.
 #include "core/codec/ipc_codec.hpp"
-#include "daemon/admind/reboot_run.hpp"
+#include "daemon/admind/jobs/reboot_run.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 

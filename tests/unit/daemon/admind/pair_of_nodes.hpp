@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "daemon/admind/commands.hpp"
-#include "daemon/admind/local_node.hpp"
+#include "daemon/admind/transport/local_node.hpp"
 
 namespace duet::test {
 
