@@ -2,7 +2,7 @@
 # tests/arch: rules of the tree, one test each (arch.py says what each protects). `purity` looks at the archives of this
 # build; with sanitizers those call other things, so that the plain build must do it.
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
-set(rules layers borders order sizes fields comments mirror words banned agents
+set(rules layers borders order sizes folders fields comments mirror words banned agents
           protos wire format links citations pages
           states parts)
 if(NOT DUET_SANITIZE)

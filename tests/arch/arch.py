@@ -11,6 +11,7 @@ What each rule protects:
   purity     the compiled core has no undefined symbol for I/O, time, chance or threads
   order      nothing in core depends on addresses, hashes, clocks or hidden state: equal inputs, equal outputs
   sizes      files, functions and lines stay small enough to read
+  folders    a folder of the product, of tools or of tests/e2e has at most 50 files
   fields     the classes of the node, the policy and the fencer stay small enough to own their state
   comments   each file opens with its licence and what it is for
   mirror     each source of core has its test in the mirrored place
@@ -24,7 +25,7 @@ What each rule protects:
   links      documents point to files that exist
   citations  every cited page, section, decision and id can be looked up in docs/
   pages      no page for users has more than 3,000 words
-  parts      the diagram of a node agrees with parts.hpp and with the folders, none of which is crowded
+  parts      the diagram of a node agrees with parts.hpp and with the folders
 """
 import argparse
 import pathlib
@@ -34,8 +35,8 @@ import tempfile
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
 
-from rules import banned, citations, display_words, documents, fields, formatting, includes, mirror  # noqa: E402
-from rules import pages, parts, protos, purity, sizes, state, wire  # noqa: E402
+from rules import banned, citations, display_words, documents, fields, folders, formatting, includes  # noqa: E402
+from rules import mirror, pages, parts, protos, purity, sizes, state, wire  # noqa: E402
 from rules.tree import Tree  # noqa: E402
 
 RULES = {
@@ -44,6 +45,7 @@ RULES = {
     "purity": purity.Purity(),
     "order": state.Order(),
     "sizes": sizes.Sizes(),
+    "folders": folders.Folders(),
     "fields": fields.Fields(),
     "comments": documents.Comments(),
     "mirror": mirror.Mirror(),

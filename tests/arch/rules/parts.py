@@ -1,12 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The parts of a node: parts.hpp, the diagram in ARCHITECTURE.md and the folders agree, and no folder is crowded."""
+"""The parts of a node: parts.hpp, the diagram in ARCHITECTURE.md and the folders agree."""
 import re
-from collections import Counter
 
 PARTS = "core/node/parts.hpp"
 PAGE = "docs/ARCHITECTURE.md"
-SPLIT = ("core/node", "daemon/execd")
-FILES = 50
 GROUPS = {"Base": "base", "Config": "config", "Fencing": "fencing", "Resource": "resources", "Member": "members"}
 
 
@@ -38,7 +35,6 @@ class Parts:
         (_example(drawn=""), "the diagram lacks A in base"),
         (_example(drawn="A  B"), "parts.hpp lacks B in base"),
         (_example(folder="config"), "A is not declared in core/node/base"),
-        ({**_example(), **{f"daemon/execd/{n}.cpp": "" for n in range(FILES + 1)}}, "daemon/execd: 51 files"),
     ]
     GOOD = [_example()]
 
@@ -51,6 +47,4 @@ class Parts:
             headers = [path for path in tree.select(".hpp") if path.startswith(f"core/node/{group}/")]
             if not any(re.search(rf"^class {name}\b.*\{{", tree.text(path), re.M) for path in headers):
                 found.append(f"{PARTS}: {name} is not declared in core/node/{group}")
-        sizes = Counter(path.rpartition("/")[0] for path in tree.select(".cpp", ".hpp") if path.startswith(SPLIT))
-        return sorted(found + [f"{folder}: {size} files, at most {FILES}" for folder, size in sizes.items()
-                               if size > FILES])
+        return sorted(found)
