@@ -56,3 +56,4 @@ install(SCRIPT cmake/InstallManual.cmake)  # after the examples, whose pages it 
 if(BUILD_TESTING)
   add_subdirectory(tests)
 endif()
+include(DuetEditors)  # when all targets are known

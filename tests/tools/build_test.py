@@ -2,6 +2,7 @@
 """The demo and the gate share the quick build, and nobody is handed its packages."""
 
 import glob
+import json
 import shutil
 import subprocess
 import sys
@@ -62,6 +63,20 @@ class QuickBuild(unittest.TestCase):
 
     def test_a_folder_without_a_build_is_named(self):
         self.assertIn("/missing is not a build directory", self.package(self.folder("OFF") + "/missing").stderr)
+
+
+class DevPreset(unittest.TestCase):
+    def test_each_source_has_a_compile_command(self):
+        folder = self.enterContext(tempfile.TemporaryDirectory())
+        subprocess.run(build.commands("dev", folder, [], [])[0], cwd=build.ROOT, capture_output=True, check=True,
+                       timeout=600)
+        commands = {entry["file"]: entry["command"]
+                    for entry in json.loads(Path(folder, "compile_commands.json").read_text())}
+        sources = {str(path) for top in Path(build.ROOT).glob("[a-z]*") if top.name not in ("build", "debian")
+                   for path in top.rglob("*.cpp")}
+        self.assertGreater(len(sources), 800)
+        self.assertEqual(sources - commands.keys(), set())
+        self.assertIn("-DDUET_EXECD=", commands[f"{build.ROOT}/tests/integration/execd/executor.cpp"])
 
 
 if __name__ == "__main__":

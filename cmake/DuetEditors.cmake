@@ -1,0 +1,35 @@
+# SPDX-License-Identifier: Apache-2.0
+# An editor needs a compile command for each source, but a target that is compiled in batches has one for each batch.
+# So each such target gets a twin that lists its files singly. Nothing builds a twin unless it is named:
+# `cmake --build build/dev --target cli_test_by_file` shows whether each of those files has the #includes that it needs.
+function(duet_add_twins folder)
+  get_property(targets DIRECTORY "${folder}" PROPERTY BUILDSYSTEM_TARGETS)
+  foreach(target IN LISTS targets)
+    get_property(batched TARGET ${target} PROPERTY UNITY_BUILD)
+    get_property(sources TARGET ${target} PROPERTY SOURCES)
+    list(FILTER sources INCLUDE REGEX "\\.cpp$")
+    if(NOT batched OR NOT sources)
+      continue()
+    endif()
+    list(TRANSFORM sources PREPEND "${folder}/" REGEX "^[^/]")
+    add_library(${target}_by_file OBJECT EXCLUDE_FROM_ALL ${sources})
+    set_property(TARGET ${target}_by_file PROPERTY UNITY_BUILD OFF)
+    foreach(property IN ITEMS INCLUDE_DIRECTORIES COMPILE_DEFINITIONS COMPILE_OPTIONS)
+      set_property(TARGET ${target}_by_file PROPERTY ${property} "$<TARGET_PROPERTY:${target},${property}>")
+    endforeach()
+    set_property(TARGET ${target} PROPERTY EXPORT_COMPILE_COMMANDS OFF)
+  endforeach()
+  get_property(below DIRECTORY "${folder}" PROPERTY SUBDIRECTORIES)
+  foreach(one IN LISTS below)
+    duet_add_twins("${one}")
+  endforeach()
+endfunction()
+
+option(DUET_COMMAND_PER_SOURCE "compile_commands.json has each source, also of targets that are compiled in batches" OFF)
+if(DUET_COMMAND_PER_SOURCE)
+  duet_add_twins("${PROJECT_SOURCE_DIR}")
+  # Only the build with mutants and the linter compile these.
+  add_library(others_by_file OBJECT EXCLUDE_FROM_ALL tests/unit/selected_mutant.cpp tools/suite/own_code_only.cpp)
+  set_property(TARGET others_by_file PROPERTY UNITY_BUILD OFF)
+  target_include_directories(others_by_file PRIVATE "${PROJECT_SOURCE_DIR}" /usr/lib/llvm-22/include)
+endif()
