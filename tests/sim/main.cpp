@@ -45,6 +45,7 @@ struct Arguments {
   std::string mutant;
   std::string commit = "unknown";
   std::string stories;
+  std::string only;
   std::string coverage;
   std::string fingerprint;
   std::size_t enumerate = 0;
@@ -195,13 +196,21 @@ Result<sim::Plan> read_plan(const std::filesystem::path& path) {
   return parse_plan(text.str());
 }
 
+/// Those with the extension whose name has the text, in the order of names.
+std::vector<std::filesystem::path> files_of(const std::string& folder, std::string_view extension,
+                                            std::string_view text) {
+  std::vector<std::filesystem::path> paths;
+  for (const auto& entry : std::filesystem::directory_iterator{folder}) {
+    if (entry.path().extension() == extension && entry.path().filename().native().contains(text))
+      paths.push_back(entry.path());
+  }
+  std::ranges::sort(paths);
+  return paths;
+}
+
 /// Every plan of a folder, in the order of names; each once found or shows a mistake.
 int run_corpus(const Arguments& arguments) {
-  std::vector<std::filesystem::path> paths;
-  for (const auto& entry : std::filesystem::directory_iterator{arguments.corpus}) {
-    if (entry.path().extension() == ".plan") paths.push_back(entry.path());
-  }
-  std::sort(paths.begin(), paths.end());
+  const auto paths = files_of(arguments.corpus, ".plan", arguments.only);
   int status = paths.empty() ? status_usage : 0;
   for (const auto& path : paths) {
     const Result<sim::Plan> plan = read_plan(path);
@@ -233,7 +242,8 @@ int run(const Arguments& arguments) {
   }
   write_fingerprints_to(arguments.fingerprint);
   if (!arguments.corpus.empty()) return run_corpus(arguments);
-  if (!arguments.stories.empty()) return check_stories(arguments.stories, arguments.rewrite);
+  if (!arguments.stories.empty())
+    return check_stories(files_of(arguments.stories, ".story", arguments.only), arguments.rewrite);
   if (!arguments.plan.empty()) {
     const Result<sim::Plan> plan = read_plan(arguments.plan);
     if (!plan) {
@@ -268,6 +278,7 @@ int main(int argc, char** argv) {
   app.add_option("--plan", arguments.plan, "replay a plan");
   app.add_option("--corpus", arguments.corpus, "replay every *.plan of this folder");
   app.add_option("--stories", arguments.stories, "tell every *.story of this folder again and compare");
+  app.add_option("--only", arguments.only, "with --corpus or --stories: the files whose name has this text");
   app.add_flag("--rewrite", arguments.rewrite, "with --stories: write what is told now; DUET_REWRITE=1 does the same")
       ->envname("DUET_REWRITE");
   app.add_option("--enumerate", arguments.enumerate, "1 to 3 faults at every step of the base scenarios B1 to B6")

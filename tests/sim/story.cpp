@@ -168,12 +168,7 @@ std::string tell(const Plan& plan) {
   return teller.text(outcome);
 }
 
-int check_stories(const std::filesystem::path& folder, bool rewrite) {
-  std::vector<std::filesystem::path> paths;
-  for (const auto& entry : std::filesystem::directory_iterator{folder}) {
-    if (entry.path().extension() == ".story") paths.push_back(entry.path());
-  }
-  std::sort(paths.begin(), paths.end());
+int check_stories(const std::vector<std::filesystem::path>& paths, bool rewrite) {
   int status = paths.empty() ? 1 : 0;
   for (const auto& path : paths) {
     const std::string text = read(path);

@@ -4,6 +4,7 @@
 
 #include <filesystem>
 #include <string>
+#include <vector>
 
 #include "core/trace/trace.hpp"
 #include "tests/sim/plan.hpp"
@@ -14,9 +15,9 @@ namespace duet::sim {
 /// change with each refactoring; until everything is repaired. The last lines say how it ended after that.
 [[nodiscard]] std::string tell(const Plan& plan);
 
-/// Tells every *.story of a folder again and compares; `rewrite`: writes what is told now into the files. Prints a line
-/// for each, and of a difference the first line. 0: all are as written; 1: one is not, or there is none; 64: cannot be
-/// read.
-[[nodiscard]] int check_stories(const std::filesystem::path& folder, bool rewrite);
+/// Tells the stories of these files again and compares; `rewrite`: writes what is told now into the files. Prints a
+/// line for each, and of a difference the first line. 0: all are as written; 1: one is not, or there is none; 64:
+/// cannot be read.
+[[nodiscard]] int check_stories(const std::vector<std::filesystem::path>& paths, bool rewrite);
 
 }  // namespace duet::sim

@@ -14,7 +14,7 @@ from unittest import mock
 from harness import runner
 from lab import released
 from lab.prerequisites import Lack
-from suite import changed, command, inputs, machine, modes, parts, passes, real_nodes, run
+from suite import changed, command, inputs, machine, modes, named, parts, passes, real_nodes, run
 
 ROOT = Path(command.ROOT)
 NO_PASSES = mock.Mock(run=lambda name, tests, *_: tests())
@@ -36,15 +36,18 @@ class Modes(unittest.TestCase):
                  if getattr(part.run, "func", None) in (parts.fresh_seeds, parts.campaign)}
         self.assertEqual(fresh, {"seeds", "release"})
 
-    def test_full_puts_the_hardened_build_on_the_nodes(self):
-        self.assertEqual({part.run.args[1] for part in end_to_end_parts("full")}, {"release"})
-        self.assertIn("-DDUET_WARNINGS_AS_ERRORS=ON", modes._RELEASE.run.args[3])
+    def test_the_gate_and_full_put_the_shipped_build_on_the_nodes(self):
+        for mode, build in (("gate", modes._SHIPPED), ("full", modes._RELEASE)):
+            self.assertEqual({part.run.args[1] for part in end_to_end_parts(mode)}, {"release"})
+            self.assertTrue(all(build.name in part.needs for part in end_to_end_parts(mode)))
+            self.assertEqual(build.run.args[1], "release")
+            self.assertIn("-DDUET_WARNINGS_AS_ERRORS=ON", build.run.args[3])
 
     def test_full_builds_its_checker_after_tools_package(self):
         self.assertIn("-DBUILD_TESTING=ON", modes._RELEASE.run.args[3])
 
     def test_full_has_all_of_the_gate(self):
-        self.assertEqual(set(names("gate")) - set(names("full")), {modes.PRODUCT, modes.TESTS})
+        self.assertEqual(set(names("gate")) - set(names("full")), {modes.PRODUCT, modes.TESTS, modes._SHIPPED.name})
 
     def test_release_has_all_of_the_other_modes(self):
         others = {name for mode in ("full", "vm", "debian13", "portability") for name in names(mode)}
@@ -347,6 +350,32 @@ class Changed(unittest.TestCase):
         (root / "first").write_text("2")
         (root / "a new one").write_text("1")
         self.assertEqual(changed.edited(root), ["a new one", "first"])
+
+
+class Named(unittest.TestCase):
+    tests = {"policy_test": named.Test(["unit"]), "base_test": named.Test(["unit"]), "sim.stories": named.Test(["sim"]),
+             "xvm.interop.impostor": named.Test(["integration"]),
+             "tools.suite": named.Test(["tools"], ["python3", __file__])}
+
+    def test_a_text_finds_each_kind_of_case(self):
+        story = next(ROOT.glob("tests/scenario/*.story")).name
+        golden = next(ROOT.glob("tests/golden/policy/*/*.case")).name
+        for text, chosen in {"BLANKS go, and only": {"base_test": [r"*BLANKS go\, and only*"]},
+                             "base_test": {"base_test": []}, "interop.impost": {"xvm.interop.impostor": []},
+                             "finds_each_kind": {"tools.suite": ["-k", "finds_each_kind"]},
+                             story: {"sim.stories": [f"--only={story}"]},
+                             golden: {"policy_test": ["[golden]"]}}.items():
+            self.assertEqual(named.select(text, self.tests), chosen)
+
+    def test_only_what_the_cases_need_is_built(self):
+        build, test = named.stages("blanks go, and only", self.tests)[0].parts
+        self.assertEqual((build.run.args[2], test.name), (["test_prep/base_test"], "base_test"))
+        on_nodes = named.stages("test_power_cut_of_the_active_node", self.tests)[0].parts
+        self.assertEqual(list(on_nodes[:-1]), [modes.NODE_ROOT_PART, *modes.FOR_NODES])
+        self.assertEqual(on_nodes[-1].size(), 1)
+
+    def test_a_text_that_no_test_has_is_refused(self):
+        self.assertRaisesRegex(modes.LabError, "'relaese' is no mode.* release", named.stages, "relaese", self.tests)
 
 
 class Counting(unittest.TestCase):

@@ -87,11 +87,11 @@ def only(stages: Sequence[Stage], names: Sequence[str]) -> list[Stage]:
     return [stage.with_rows(lambda row: [part for part in row if part.name in chosen]) for stage in stages]
 
 
-def _build(name: str, preset: str, targets: Sequence[str] = (), options: Sequence[str] = ()) -> Part:
+def build_part(name: str, preset: str, targets: Sequence[str] = (), options: Sequence[str] = ()) -> Part:
     return Part(name, (), partial(parts.build, name, preset, targets, options))
 
 
-def _ctest(name: str, needs: Sequence[str], arguments: Sequence[str], preset: str = "gate") -> Part:
+def ctest_part(name: str, needs: Sequence[str], arguments: Sequence[str], preset: str = "gate") -> Part:
     folder = os.path.join(ROOT, "build", preset)
     return Part(name, needs, partial(parts.ctest, name, folder, arguments, str(os.cpu_count() or 2), 5400))
 
@@ -118,7 +118,7 @@ def _integration_reads(preset: str) -> tuple[str, ...]:
 
 def _end_to_end(passes: Passes, name: str, needs: Sequence[str], preset: str, part: str, labs: int = 1) -> Part:
     return Part(name, (*needs, NODE_ROOT), partial(real_nodes.end_to_end, name, preset, part, labs, passes),
-                uses=NODES, size=partial(real_nodes.number_of_tests, part))
+                uses=NODES, size=lambda: real_nodes.number_of_tests("--part", part) or 1)  # an old Python lists none
 
 
 def _seeds(last: int, name: str = "fixed seeds", options: Sequence[str] = ("--canary",)) -> Part:
@@ -137,26 +137,28 @@ _DUET_SIM = "tests/sim/duet-sim"
 _SIMULATOR_SOURCES = ("CMake*", "cmake/*", "core/*", "proto/*", "tests/CMakeLists.txt", "tests/checker/*",
                       "tests/plancheck/*", "tests/sim/*")
 _PACKAGED = (*inputs.PRODUCT, *inputs.PAGES, "tools/package")
-_ALL = _build(BUILD, "gate")
-_ONLY_THE_SIMULATOR = _build(SIMULATOR, "gate", ["duet-sim"])
-_PRODUCT = _build(PRODUCT, "gate", ["duet_product", "duet-check"])
+_ALL = build_part(BUILD, "gate")
+_ONLY_THE_SIMULATOR = build_part(SIMULATOR, "gate", ["duet-sim"])
+_PRODUCT = build_part(PRODUCT, "gate", ["duet_product"])
 # duet-check reads all traces of a lab after each test, which is slow without optimisation. tools/package
 # turns the tests off in the same folder.
-_RELEASE = _build("release build", "release", ["duet_product", "duet-sim", "duet-check"],
-                  ["-DDUET_WARNINGS_AS_ERRORS=ON", "-DBUILD_TESTING=ON"])
+_STRICTLY = ["-DDUET_WARNINGS_AS_ERRORS=ON", "-DBUILD_TESTING=ON"]
+_SHIPPED = build_part("shipped build", "release", ["duet_product", "duet-check"], _STRICTLY)
+_RELEASE = build_part("release build", "release", ["duet_product", "duet-sim", "duet-check"], _STRICTLY)
+FOR_NODES = (_PRODUCT, _SHIPPED)
 _BUILDS = (BUILD, _RELEASE.name)  # the nodes get the release build, and the test of the tutorial the quick one
-_NODE_ROOT = Part(NODE_ROOT, (), parts.node_root, uses=NODES)
-_UNIT = _ctest("unit", (BUILD,), ["-L", "unit"])._replace(reads=_unit_reads("gate"))
-_SIMULATOR = _ctest("simulator", (BUILD,), ["-L", "sim"])._replace(reads=(
+NODE_ROOT_PART = Part(NODE_ROOT, (), parts.node_root, uses=NODES)
+_UNIT = ctest_part("unit", (BUILD,), ["-L", "unit"])._replace(reads=_unit_reads("gate"))
+_SIMULATOR = ctest_part("simulator", (BUILD,), ["-L", "sim"])._replace(reads=(
     *_built("gate", "tests/sim", "tests/tour"), *_SIMULATOR_SOURCES, "tests/scenario/*",
     "tests/tour/*", "tools/lab/simulated.py"))
-_INTEGRATION = _ctest("integration", (BUILD, NODE_ROOT), ["-L", "integration"])._replace(
+_INTEGRATION = ctest_part("integration", (BUILD, NODE_ROOT), ["-L", "integration"])._replace(
     reads=_integration_reads("gate"))
 _STYLE_TESTS = r"^(arch\.format|tools\.lint)$"
-_RULES = _ctest("tree rules and tools", (BUILD,),
-                ["-LE", "unit|sim|integration", "-E", _STYLE_TESTS])._replace(uses=SCRIPTS)
+_RULES = ctest_part("tree rules and tools", (BUILD,),
+                    ["-LE", "unit|sim|integration", "-E", _STYLE_TESTS])._replace(uses=SCRIPTS)
 _LINT = [Part("linters", (BUILD,), partial(parts.linters, lint.check), uses=LINTERS),
-         _ctest("formatter", (BUILD,), ["-R", _STYLE_TESTS])._replace(uses=LINTERS)]
+         ctest_part("formatter", (BUILD,), ["-R", _STYLE_TESTS])._replace(uses=LINTERS)]
 _ANALYSIS = [Part("path analysis", (BUILD,), partial(parts.linters, lint.analyze), uses=LINTERS)]
 _RELEASES = [Part(f"packages of {release.version}", (), partial(parts.release_packages, release))
              for release in released.RUN]
@@ -183,10 +185,11 @@ _OLD_TOOLS = [_RHEL_9_BUILD,
 
 def _gate(passes: Passes) -> list[Stage]:
     # The integration tests mostly wait, so they begin while the simulator is still being compiled.
-    tests = _build(TESTS, "gate", ["duet_integration_tests", "duet_unit_tests"])
-    return [Stage([_PRODUCT], [_NODE_ROOT]),
-            Stage([_end_to_end(passes, "end to end", (PRODUCT,), "gate", "gate", GATE_LABS),
-                   _end_to_end(passes, "end to end alone", (PRODUCT,), "gate", "gate-alone"),
+    tests = build_part(TESTS, "gate", ["duet_integration_tests", "duet_unit_tests"])
+    builds = [part.name for part in FOR_NODES]
+    return [Stage(FOR_NODES, [NODE_ROOT_PART]),
+            Stage([_end_to_end(passes, "end to end", builds, "release", "gate", GATE_LABS),
+                   _end_to_end(passes, "end to end alone", builds, "release", "gate-alone"),
                    _INTEGRATION._replace(needs=(TESTS, NODE_ROOT)), _UNIT._replace(needs=(TESTS,))],
                   [tests, _ALL, *_LINT, _RULES, _SIMULATOR])]
 
@@ -206,19 +209,20 @@ def _full(passes: Passes) -> list[Stage]:
                       partial(parts.sanitized_seeds, SANITIZED_SEEDS, SANITIZED_STORMS),
                       (*_built("asan", _DUET_SIM), *_built("release", _DUET_SIM)))]
     # A part can starve for half an hour beside several labs, so tests with time limits of their own run beside none.
-    return [Stage([_ALL, _UNIT, _SIMULATOR, _RELEASE], [_NODE_ROOT]),
+    return [Stage([_ALL, _UNIT, _SIMULATOR, _RELEASE], [NODE_ROOT_PART]),
             Stage([_end_to_end(passes, "end to end", _BUILDS, "release", "beside", LABS)],
-                  [*_LINT, _RULES, _build(sanitized, "asan", ["duet_unit_tests", "duet-sim"])]),
+                  [*_LINT, _RULES, build_part(sanitized, "asan", ["duet_unit_tests", "duet-sim"])]),
             Stage(waiting, simulated),
             # The corpus of the fuzz targets is replayed by tests of the label `unit`.
-            Stage([*_reading(_unit_reads("asan"), _ctest("unit with sanitizers", (sanitized,), ["-L", "unit"], "asan")),
+            Stage([*_reading(_unit_reads("asan"),
+                             ctest_part("unit with sanitizers", (sanitized,), ["-L", "unit"], "asan")),
                    Part("mutants", (BUILD, sanitized), parts.mutants,
                         (*_unit_reads("asan"), *_built("gate", _DUET_SIM), "tests/sim/*"))])]
 
 
 def _vm(passes: Passes) -> list[Stage]:
     # The time limits of emulated machines assume optimised programs.
-    return [Stage([_PRODUCT, _RELEASE, _NODE_ROOT,
+    return [Stage([_PRODUCT, _RELEASE, NODE_ROOT_PART,
                    _end_to_end(passes, "emulated machines", (PRODUCT, _RELEASE.name), "release", "vm")])]
 
 
@@ -228,16 +232,16 @@ def _release(passes: Passes) -> list[Stage]:
                      *(_campaign(f"campaign of {name}", family, CAMPAIGN_SECONDS)
                        for name, family in CAMPAIGNS.items()))
     # First the builds that the other row needs.
-    computing = [*_RELEASES, _build(sanitized, "asan"), _build(threads, "tsan", parts.THREADED), *_ANALYSIS]
+    computing = [*_RELEASES, build_part(sanitized, "asan"), build_part(threads, "tsan", parts.THREADED), *_ANALYSIS]
     waiting = [
         _end_to_end(passes, "upgrades", (*_BUILDS, *(part.name for part in _RELEASES)), "release", "upgrade"),
-        *_reading(_integration_reads("asan"), _ctest("integration with sanitizers", (sanitized, NODE_ROOT),
-                                                     ["-L", "integration", "-E", NOT_SANITIZED], "asan")),
+        *_reading(_integration_reads("asan"), ctest_part("integration with sanitizers", (sanitized, NODE_ROOT),
+                                                         ["-L", "integration", "-E", NOT_SANITIZED], "asan")),
         Part("threads with sanitizer", (threads, NODE_ROOT), parts.threads,
              (*_integration_reads("tsan"), *_built("tsan", "tests/unit"))),
     ]
     # A batch hides a missing #include.
-    file_by_file = _reading(_SIMULATOR_SOURCES, _build("build file by file", "dev", ["duet-sim"]))
+    file_by_file = _reading(_SIMULATOR_SOURCES, build_part("build file by file", "dev", ["duet-sim"]))
     # Fresh seeds are the likeliest to find a fault, and its fix voids nearly every other pass. The other
     # distributions and compilers wait until no fix is pending, so that they are compiled once.
     return [Stage([_ONLY_THE_SIMULATOR, *fresh], decisive=True),
@@ -252,7 +256,8 @@ def _release(passes: Passes) -> list[Stage]:
 
 
 def _debian13(passes: Passes) -> list[Stage]:
-    return [Stage([_PRODUCT, _NODE_ROOT, _DEBIAN_13_BUILD, _DEBIAN_13_UNIT,
+    checker = build_part(PRODUCT, "gate", ["duet_product", "duet-check"])
+    return [Stage([checker, NODE_ROOT_PART, _DEBIAN_13_BUILD, _DEBIAN_13_UNIT,
                    _end_to_end(passes, "end to end on Debian 13", (PRODUCT, DEBIAN_13_BUILD), "gate", "debian13")])]
 
 
@@ -262,7 +267,7 @@ def _portability(_: Passes) -> list[Stage]:
 
 
 def _quick(_: Passes) -> list[Stage]:
-    return [Stage([_ALL], [_NODE_ROOT]),
+    return [Stage([_ALL], [NODE_ROOT_PART]),
             Stage([_INTEGRATION, _UNIT], [*_LINT, _RULES, _SIMULATOR, _seeds(QUICK_SEEDS)])]
 
 
@@ -272,9 +277,9 @@ def _changed(_: Passes) -> list[Stage]:
         say(f"no unit test program covers {path}; `{as_root('tools/test')}` runs the other tests")
     if not selection.programs and not selection.simulator:
         return []
-    chosen = [_build(BUILD, "gate", [*selection.programs, *(["duet-sim"] if selection.simulator else [])])]
+    chosen = [build_part(BUILD, "gate", [*selection.programs, *(["duet-sim"] if selection.simulator else [])])]
     if selection.programs:
-        chosen.append(_ctest("unit", (BUILD,), ["-R", f"^({'|'.join(selection.programs)})$"]))
+        chosen.append(ctest_part("unit", (BUILD,), ["-R", f"^({'|'.join(selection.programs)})$"]))
     return [Stage(chosen[:1]), Stage(chosen[1:], [_seeds(CHANGED_SEEDS)] if selection.simulator else [])]
 
 
@@ -291,6 +296,6 @@ MODES = {
     "quick": Mode(_quick, _EVERYTHING),
     "unit": Mode(lambda _: [Stage([_ALL, _UNIT, _SIMULATOR])], _COMPILE),
     "changed": Mode(_changed, _COMPILE),
-    "lint": Mode(lambda _: [Stage([_build(BUILD, "gate", ["duet_proto"]), *_LINT])], (*_COMPILE, "lint"), LINTERS),
+    "lint": Mode(lambda _: [Stage([build_part(BUILD, "gate", ["duet_proto"]), *_LINT])], (*_COMPILE, "lint"), LINTERS),
     "seeds": Mode(lambda _: [Stage([_ONLY_THE_SIMULATOR, _fresh_seeds(SEEDS_ALONE_SECONDS)])], _COMPILE),
 }

@@ -41,9 +41,9 @@ def _catch_cases(listing: Path, sources: str) -> Iterator[str]:
 def select(text: str, tests: Mapping[str, Test]) -> dict[str, list[str]]:
     """{test of ctest: the arguments that limit it to the cases with the text}. No arguments: all of it."""
     chosen: dict[str, list[str]] = {}
-    for folder, ending, test in (("scenario", "story", "sim.stories"), ("sim/corpus", "plan", "sim.corpus")):
+    for folder, ending, runner in (("scenario", "story", "sim.stories"), ("sim/corpus", "plan", "sim.corpus")):
         if any(text in path.name for path in (ROOT / "tests" / folder).glob(f"*.{ending}")):
-            chosen[test] = [f"--only={text}"]
+            chosen[runner] = [f"--only={text}"]
     patterns = {}  # of Catch2, which ignores the case of letters
     for listing in (ROOT / "tests").rglob("CMakeLists.txt"):
         for program, sources in _PROGRAM.findall(listing.read_text(encoding="utf-8")):
@@ -63,7 +63,7 @@ def select(text: str, tests: Mapping[str, Test]) -> dict[str, list[str]]:
 
 def stages(text: str, tests: Mapping[str, Test]) -> list[Stage]:
     """The builds, then the tests of ctest, then those on real nodes."""
-    chosen, on_nodes = select(text, tests), real_nodes.number_of_tests("-k", text)
+    chosen, on_nodes = select(text, tests), real_nodes.number_of_tests(f"-k={text}")
     if not chosen and not on_nodes:
         raise LabError(f"'{text}' is no mode, and no test has it in its name. The modes: {', '.join(modes.MODES)}")
     row = [modes.build_part(modes.BUILD, "gate", [f"test_prep/{name}" for name in chosen])] if chosen else []

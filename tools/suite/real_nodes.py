@@ -52,10 +52,15 @@ def rpms_on_nodes() -> Count:
     return _run_file("RPMs on real nodes", [*_runner("release"), "-k", "packages/test_rpms."], 3600)
 
 
-def number_of_tests(part: str) -> int:
-    """How many end-to-end tests a part has. Listing them needs neither nodes nor a build."""
-    listed = command.capture([sys.executable, "-B", "tests/e2e/run", "--part", part, "--list"], ROOT, 300)[1]
-    return len(_LISTED_FILES.findall(listed)) or 1  # an old Python cannot list them
+def number_of_tests(*selection: str) -> int:
+    """How many end-to-end tests these options of the runner select. Listing them needs neither nodes nor a build."""
+    listed = command.capture([sys.executable, "-B", "tests/e2e/run", *selection, "--list"], ROOT, 300)[1]
+    return len(_LISTED_FILES.findall(listed))
+
+
+def with_name(text: str) -> Count:
+    """The end-to-end tests whose name has the text, without the long ones."""
+    return _run_file("end to end", [*_runner("release"), f"-k={text}"], 10800)
 
 
 def end_to_end(name: str, preset: str, part: str, labs: int, passes: Passes) -> Count:

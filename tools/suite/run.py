@@ -12,7 +12,7 @@ from pathlib import Path
 
 from lab.settings import LabError
 
-from . import command, machine
+from . import command, machine, named
 from .command import say
 from .modes import MODES, only
 from .parts import Count
@@ -96,14 +96,14 @@ def main(text):
     """Runs everything; returns the exit status."""
     parser = argparse.ArgumentParser(prog="tools/test", description=text,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("how", nargs="?", choices=MODES, default="gate", help="what to run (default: gate)")
+    parser.add_argument("how", nargs="?", metavar="MODE|NAME", default="gate", help="what to run (default: gate)")
     parser.add_argument("--only", nargs="+", metavar="PART", help="only these parts, and the builds that they need")
     parser.add_argument("--again", action="store_true", help="also run what has passed in an earlier run")
     arguments = parser.parse_args()
-    mode = MODES[arguments.how]
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # whoever ends this ends what it has started
     strict = bool(os.environ.get(machine.STRICT))
     try:
+        mode = MODES.get(arguments.how) or named.mode(arguments.how)
         lacks = machine.prepare(mode)
         passes = Passes(Path(command.ROOT), mode.continues and not arguments.again)
         stages = machine.with_skips(mode.stages(passes), lacks)
