@@ -177,7 +177,7 @@ def test_lone_start(c):
     _boot_alone(c)
     c.wait_served("server1")
     c.ready("server1")
-    time.sleep(2)  # until both nodes know the preferred survivor
+    c.wait_heartbeats()
     before = c.fencings()
     with links.dropping(c, "udp dport 5405-5412"):
         c.wait(lambda: not c.server1.is_on(), 60, "server1 is fenced in its turn", 0.2)

@@ -46,7 +46,7 @@ def test_flapping_link_in_passive_mode(c):
 
 def _lose_large_packets(c, active, sender):
     c.ready(active)
-    time.sleep(2)  # until both nodes know the preferred survivor
+    c.wait_heartbeats()
     boots, served = c.boots(), c.unit_start(active)
     with links.dropping(c, "meta length > 1300"):
         c.sh(sender, f"timeout 2 duet resource meta VIP description={os.urandom(800).hex()}", check=False)
@@ -84,7 +84,7 @@ def test_quorum_device(c):
     _restart_with(c, f"s/two_node: 1/{DEVICE.format(c.server1.spec.address)}/",
                   "systemctl daemon-reload; systemctl start corosync corosync-qdevice")
     c.ready("server4")
-    time.sleep(2)
+    c.wait_heartbeats()
     c.sh("server4", "systemctl restart corosync-qdevice")  # the device's timeout counts from this contact
     frozen = c.now()
     c.server4.freeze()

@@ -158,7 +158,7 @@ def test_second_level(c):
 
 def _gone(c, what, harm, delay, outage):
     """The active node vanishes but keeps its power: exactly one node is fenced, and the other one serves."""
-    time.sleep(1)  # two heartbeats, after which both agree on the preferred survivor
+    c.wait_heartbeats()
     before = c.boots()
     fencings = c.fencings()
     with Watch(c) as watch:

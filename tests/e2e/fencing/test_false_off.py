@@ -66,7 +66,7 @@ def test_false_off(c):
     expect(not _ordered(c), "a power-off was ordered on the word of an unknown agent")
 
     c.duet("server1", "property set power-state-check=true")
-    time.sleep(2)
+    c.wait_heartbeats()
     _pause(c)
     c.wait(lambda: all("site has reported a running node as off" in text for text in _reasons(c)), 15,
            "the refuted answer in the health of both nodes")

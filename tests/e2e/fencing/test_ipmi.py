@@ -1,8 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Debian's fence_ipmilan and ipmitool, unchanged, fence through simulated management controllers."""
 
-import time
-
 from harness import bmc
 from harness.runner import expect
 from harness.watch import Watch
@@ -50,7 +48,7 @@ def test_fence_ipmilan(c):
         expect(bmc.orders(c, "server1") == ["off", "on"], f"server1's controller: {bmc.orders(c, 'server1')}")
 
         c.wait_settled()
-        time.sleep(3)  # two heartbeats, after which both nodes agree on the preferred survivor
+        c.wait_heartbeats()
         boot = c.boots()["server4"]
         with Watch(c) as watch:
             c.lab.cut_nodes(True)

@@ -256,7 +256,7 @@ def test_split_with_sbd_alone(c):
     c.duet(heir, "resource create anchor ocf:labtest:Puppet meta priority=10 --disabled")
     c.duet(heir, f"constraint location anchor avoids {victim}")
     c.duet(heir, "resource enable anchor --wait=120", timeout=150)
-    time.sleep(5)  # until both agree on the preferred survivor
+    c.wait_heartbeats()
     _reset_before_takeover(c, victim, "both links cut, sbd alone", links.dropping(c, "udp dport 5405-5412"))
     c.duet(heir, "resource delete anchor")
 

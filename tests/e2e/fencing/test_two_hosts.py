@@ -94,7 +94,7 @@ def _with_second_level(c):
 def _lose_host(c, what, active, harm, limit):
     """Calls `harm` with the host of the active node, and checks the failover."""
     c.ready(active)
-    time.sleep(3)  # two heartbeats, after which both agree on the preferred survivor
+    c.wait_heartbeats()
     survivor = c.other(active)
     boot = c.boots()[survivor]
     with Watch(c) as watch:

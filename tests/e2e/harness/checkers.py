@@ -4,6 +4,7 @@
 
 import collections
 import glob
+import json
 import os
 import re
 import subprocess
@@ -51,6 +52,17 @@ def files(cluster):
     paths = [os.path.join(settings.node_dir(node.spec), "upper/var/log", trace)
              for node in cluster.nodes.values() for trace in TRACES]
     return [path for path in (*paths, _seen(settings)) if os.path.exists(path)]
+
+
+def heartbeats(cluster):
+    """How many heartbeats the nodes have applied while both were members: {(receiver, sender's boot): count}."""
+    counts = collections.Counter()
+    for path in files(cluster):
+        with open(path, encoding="utf-8", errors="replace") as trace:
+            lines = [line for line in trace if line.endswith("\n") and '"place"' in line]
+        counts.update((event["node"], event["place"].partition(".")[0])
+                      for event in map(json.loads, lines) if event["kind"] == "digest")
+    return counts
 
 
 def forget_cluster(cluster):

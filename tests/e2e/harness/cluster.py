@@ -196,6 +196,13 @@ class Cluster:
         for rid in self.group:
             self.wait_started(rid, where, timeout)
 
+    def wait_heartbeats(self):
+        """Waits until each node has applied two further heartbeats of each node. The second ones confirm the first
+        ones, so both nodes then have the present state, and agree on the preferred survivor."""
+        before = checkers.heartbeats(self)
+        self.wait(lambda: sum(count >= 2 for count in (checkers.heartbeats(self) - before).values()) >= 4, 5,
+                  "two heartbeats of each node", 0.2)
+
     # --- the tutorial's group
 
     def tutorial(self, where="server1"):

@@ -24,7 +24,7 @@ def run(c, seconds):
     for name in c.nodes:
         bmc.behave(c, name, POWER_OFF_SECONDS)
     before, boots = _orders(c), c.boots()
-    time.sleep(3)  # two heartbeats, after which both agree on the preferred survivor
+    c.wait_heartbeats()
     with Watch(c) as watch:
         with links.dropping(c, "ip protocol udp", hook="prerouting"):
             time.sleep(seconds)
