@@ -5,7 +5,7 @@ import os
 import subprocess
 import time
 
-from . import example, network, procs
+from . import example, network, procs, timing
 from .lab import Lab
 from .node import Node
 from .settings import VIP
@@ -84,6 +84,11 @@ class Writer:
     def acknowledged(self) -> dict[int, float]:
         """When each row was acknowledged."""
         return {int(row): float(moment) for row, moment in self._lines() if row != "two"}
+
+    def wait_for_rows(self) -> None:
+        """Waits until 50 further rows are acknowledged, which takes the client at least a second."""
+        goal = len(self.acknowledged()) + 50
+        procs.wait_until(lambda: len(self.acknowledged()) >= goal, timing.timeout(5), "writes go on", 0.2)
 
     def saw_two_primaries(self) -> bool:
         """Whether both nodes were ever seen as primaries at the same time. Needs `watch_roles`."""

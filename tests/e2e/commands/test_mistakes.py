@@ -37,7 +37,8 @@ def test_cause_of_a_fencing_outlasts_the_reboot(c):
     c.wait_started("bad", "server4", 30, node="server4")
     c.duet("server4", "node unstandby server1")
     c.wait_online(60)
-    time.sleep(1)
+    c.wait_heartbeats()  # a node starts nothing before its first one
+    c.duet("server4", "status wait 20")
     expect(c.where("bad") == "server4", "it has returned to the node that it had fenced")
     expect("was fenced because of" in c.duet("server1", "status", check=False).stdout, "the status does not say why")
     c.duet("server1", "resource cleanup bad")

@@ -122,8 +122,9 @@ def test_a_takeover_waits_while_it_would_mount(c):
         lost = c.now()
         c.server1.unplug()
         c.wait(lambda: c.node_state("server4", "server1").get("unclean"), 20, "server4 has seen the loss", 0.3)
-        time.sleep(3)
-        expect(c.first_line("server4", "duetd", "haproxy: its takeover waits for the fencing", lost), "no reason")
+        c.wait(lambda: c.first_line("server4", "duetd", "haproxy: its takeover waits for the fencing", lost), 3,
+               "the reason is logged", 0.3)
+        time.sleep(3)  # long enough for a wrong takeover
         expect(not c.runs_haproxy("server4") and "/srv/data" not in c.sh("server4", "mount"), "it has taken over")
     c.wait_served("server4")
     c.server1.plug()

@@ -105,7 +105,7 @@ def test_slow_answer(c):
     c.ready("server1")
     c.duet("server1", "config backup /root/before.json --force")
     c.duet("server1", "resource create worker ocf:labtest:Puppet --wait=20")
-    c.sh("server1", f"(sleep 70; echo {_export(c)['name']}; sleep 3) | "
+    c.sh("server1", f"(sleep 70; echo {_export(c)['name']}) | "
                     "script -qec 'duet config restore /root/before.json' /dev/null", timeout=120)
     expect(c.resource("worker") is None, "the answer was not taken")
 

@@ -3,6 +3,7 @@
 The installed agents are scanned for such calls."""
 
 import re
+import time
 from collections import defaultdict
 from pathlib import Path
 
@@ -13,7 +14,9 @@ from lab.database import AGENTS_PATH
 
 PROGRAM = r"\b(?:attrd_updater|cibadmin|crmadmin|stonith_admin|crm_(?:attribute|master|mon|node|resource|simulate" \
           r"|failcount|standby|ticket|verify|shadow|diff))\b"
-# The calls run in this order. Pacemaker writes transient values in the background, hence the pauses.
+# Waits up to 30 s for its command to succeed, and prints nothing. If it gives up, the next calls show a difference.
+AWAIT = 'await() { for _ in $(seq 150); do sh -c "$1" >/dev/null 2>&1 && break; sleep 0.2; done; }'
+# The calls run in this order. Pacemaker writes transient values in the background, hence the waits.
 CALLS = r"""crm_node -n
 crm_node -i
 crm_node -q
@@ -23,10 +26,10 @@ crm_attribute -n cluster-name -q
 crm_attribute -N server1 -l reboot --name cookie --query
 crm_attribute -N server1 -l reboot --name cookie --query -q
 cibadmin -Q --xpath "//node_state[@crmd='online']//nvpair[@name='cookie']"
-crm_attribute -N server1 -l reboot --name cookie -v rabbit@a; sleep 2
+crm_attribute -N server1 -l reboot --name cookie -v rabbit@a; await 'cibadmin -Q | grep rabbit@a'
 crm_attribute -N server1 -l reboot --name cookie --query
 cibadmin -Q --xpath "//node_state[@crmd='online']//nvpair[@name='cookie']"
-crm_attribute -N server4 -l reboot --name cookie -v rabbit@b; sleep 2
+crm_attribute -N server4 -l reboot --name cookie -v rabbit@b; await 'cibadmin -Q | grep rabbit@b'
 cibadmin -Q --xpath "//node_state//nvpair[@name='cookie']/@value" | sed 's/^ *//' | sort
 cibadmin -Q --xpath "/cib/status/node_state[@id='1']/transient_attributes" | grep cookie
 crm_attribute -N server4 -l forever --name last -v 'a|b'
@@ -34,7 +37,7 @@ crm_attribute --type nodes --node server4 -n last -G -q
 cibadmin --query --local -o nodes | grep last
 crm_attribute --type crm_config --name db_REPL_INFO -s replication -v server1 -q
 crm_attribute --type crm_config --name db_REPL_INFO -s replication --query -q
-crm_attribute --promotion=marker -v 7; sleep 2
+crm_attribute --promotion=marker -v 7; await 'cibadmin -Q | grep master-marker'
 OCF_RESOURCE_INSTANCE=marker crm_master -q -l reboot -G
 crm_attribute --quiet -t nodes --node server1 -z -n cpu
 crm_attribute -t nodes --node server1 -z -n cpu -v 4
@@ -45,21 +48,21 @@ crm_resource -Q -r marker -z -g cpu
 crm_resource --resource=marker --utilization --delete-parameter=cpu >/dev/null
 crm_resource -Q -r marker -z -g cpu
 attrd_updater -n free -Q
-attrd_updater -d 0 -S status -n free -B 42; sleep 1
+attrd_updater -d 0 -S status -n free -B 42; await 'attrd_updater -n free -Q | grep 42'
 attrd_updater --query -n free -N server1
 attrd_updater -n free --update-delay --delay 0
-attrd_updater -d 0s -D -S status -n free; sleep 1
+attrd_updater -d 0s -D -S status -n free; await '! attrd_updater -n free -Q | grep 42'
 attrd_updater -n free -Q
 attrd_updater -R
-attrd_updater -n '#health-cpu' -U green -d 30s; sleep 1
+attrd_updater -n '#health-cpu' -U green -d 30s; await 'attrd_updater -n "#health-cpu" -Q | grep green'
 attrd_updater -n '#health-cpu' -Q
-attrd_updater -p --name gtid --node server4 --update 0-1-1; sleep 1
+attrd_updater -p --name gtid --node server4 --update 0-1-1; await 'attrd_updater -p -N server4 -n gtid -Q | grep 0-1-1'
 attrd_updater -p -N server4 -n gtid -Q
 crm_resource --resource marker --locate
 crm_mon -1 --output-as=xml | grep -ci '<node name="server4" .* online="true"'
 crm_mon -1 --output-as=xml --node server4 | grep -c '<resource id="marker"'
 crm_mon -1 --exclude=all --include=nodes | grep -e Online -e marker
-crm_resource -B -r marker -N server1 -Q; sleep 5
+crm_resource -B -r marker -N server1 -Q; await 'crm_resource --resource marker --locate | grep server4'
 crm_resource --resource marker --locate""".splitlines()
 # These calls run after server4 has been stopped and started again.
 LATER_CALLS = ["attrd_updater -p -N server4 -n gtid -Q", "crm_attribute -N server4 -l forever -n last -Gq",
@@ -72,10 +75,11 @@ def _answers(c, tool):
                     f"{tool} resource enable marker --wait=60", timeout=120)
 
     def answers(calls):
-        ended = (c.server1.run(["sh", "-ec", f"{AGENTS_PATH}; {call}"], check=False) for call in calls)
+        ended = (c.server1.run(["sh", "-ec", f"{AGENTS_PATH}; {AWAIT}; {call}"], check=False) for call in calls)
         return [(one.returncode, one.stdout) for one in ended]
     first = answers(CALLS)
-    c.sh("server4", f"{tool} cluster stop --force && {tool} cluster start --wait=90; sleep 2", timeout=200)
+    c.sh("server4", f"{tool} cluster stop --force && {tool} cluster start --wait=90", timeout=200)
+    time.sleep(2)  # long enough for a value of the last membership to come back wrongly
     return first + answers(LATER_CALLS)
 
 

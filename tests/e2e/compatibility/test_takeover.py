@@ -5,7 +5,6 @@ With the haproxy group and with PostgreSQL; also the removal of Pacemaker."""
 import itertools
 import json
 import re
-import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
@@ -135,7 +134,7 @@ def test_postgresql(c):
     before = postmasters()
     with Writer(c.lab, watch_roles=True) as writer:
         _take_over(c)
-        time.sleep(2)
+        writer.wait_for_rows()
     rows = sorted(writer.acknowledged())
     expect(postmasters() == before, "PostgreSQL was restarted")
     expect(rows == list(range(rows[0], rows[-1] + 1)), "a write has failed")

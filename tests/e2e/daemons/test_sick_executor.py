@@ -119,7 +119,8 @@ def test_own_space_outlasts_the_executor(c):
 def test_hung_bus(c):
     """With dbus-daemon stopped, a dead haproxy is restarted, also after systemd has executed itself anew."""
     c.ready("server1")
-    c.sh("server1", "systemctl start dbus; systemctl daemon-reexec; sleep 1")
+    c.sh("server1", "systemctl start dbus; systemctl daemon-reexec")
+    c.wait(lambda: c.sh("server1", "busctl status org.freedesktop.systemd1", check=False), 5, "systemd is on the bus")
     with _fault(c, "server1", "systemctl kill -s STOP dbus", "systemctl kill -s CONT dbus"):
         _kill_and_await(c, "haproxy")
         c.duet("server1", "resource move hagroup server4 --wait=15")

@@ -93,6 +93,10 @@ def _waiting(c, port):
     return sum(int(line.split()[1]) for line in c.sh("server1", f"ss -Hltn sport = :{port}").splitlines())
 
 
+def _connected(c, port):
+    return len(c.sh("server1", f"ss -Htn state established sport = :{port}").splitlines())
+
+
 def _signal_workers(c, unit, signal):
     c.sh("server1", f"pkill -{signal} -P $(systemctl show -P MainPID {unit})")
 
@@ -110,7 +114,7 @@ def test_a_hung_server_is_reported(c):
     for unit, host, port in (("haproxy", VIP, 80), ("nginx", "::1", 8081), ("apache2", "127.0.0.1", 8082)):
         before = c.unit_start("server1", unit)
         with _clients(c, host, port, 2):
-            time.sleep(1)
+            c.wait(lambda: _connected(c, port) >= 2 and not _waiting(c, port), 5, f"{unit} has accepted the clients")
             _signal_workers(c, unit, "STOP")
             c.sh("server1", f"timeout 5 python3 -c 'import socket; socket.create_connection((\"{host}\", {port}))'")
             _wait_health(c, f"DOWN - {unit} {WAITS}")

@@ -29,6 +29,11 @@ def _held(c, node):
     return re.findall(r"10\.88\.0\.1\d\d", c.sh(node, "ip -4 -o address show dev svc0"))
 
 
+def _await_readiness(c, rid, node):
+    """The preview of a safe move passes only once that node has examined its readiness, and has found no fault."""
+    c.duet("server1", f"resource move {rid} {node} --safe --dry-run")
+
+
 def test_ordered_group_moves_in_batches(c):
     """The addresses arrive in their order and before the next member. One that fails keeps the later ones down."""
     c.ready("server1")
@@ -72,7 +77,7 @@ def test_carrier_rule(c):
         first = c.where("front")
         second = c.other(first)
         c.wait_settled()
-        time.sleep(2)  # until the other node has examined its readiness for the new address
+        _await_readiness(c, "front", second)
         c.sh(second, "ip link set switch0 down")
         c.wait(lambda: "svc0 has no carrier" in c.text_status(first), 10, "the other node reports its loss", 0.2)
         c.sh(first, "ip link set switch0 down; sleep 1.5; ip link set switch0 up")
@@ -93,7 +98,7 @@ def test_only_link_flaps(c):
     c.duet("server1", "resource create own ocf:duet:IPaddr2 ip=10.89.0.1 cidr_netmask=24 nic=eth0 "
                       "op monitor interval=1s --group hagroup --wait=30")
     c.wait_settled()
-    time.sleep(2)  # until the other node has examined its readiness for the new address
+    _await_readiness(c, "hagroup", "server4")
     for _ in range(3):
         c.server1.unplug()
         time.sleep(0.7)

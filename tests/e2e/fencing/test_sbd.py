@@ -163,7 +163,7 @@ def _reset_before_takeover(c, victim, what, cut):
     heir = c.other(victim)
     boot = c.nodes[heir].boot_id()
     with Lives(c) as lives:
-        time.sleep(1)
+        c.wait(lives.heard, 5, "the resource is heard")
         with cut:
             began = c.now()
             _, after = _taken_over(c, lives, victim)
@@ -227,7 +227,7 @@ def test_host_dies(c):
     overhead = _agent_overhead(c, heir)
     c.duet(heir, "cluster config update totem token=3000 consensus=300")
     with Lives(c) as lives:
-        time.sleep(5)
+        time.sleep(5)  # duetd asks corosync for the token every 5 s
         _host_of(c, victim).cut_power()
         before, after = _taken_over(c, lives, victim)
     _ready(c)
@@ -266,7 +266,7 @@ def test_cluster_is_stopped_after_corosync_has_died(c):
     victim, _ = _ready(c)
     _leave_only_sbd(c)
     with Lives(c) as lives:
-        time.sleep(1)
+        c.wait(lives.heard, 5, "the resource is heard")
         c.sh(victim, "sync; systemd-run -q sh -c 'pkill -KILL -x corosync; duet cluster stop --force'")
         c.wait(lambda: len(lives.heard()) == 2, 45, "the resource is started again")
         time.sleep(2)
@@ -278,7 +278,7 @@ def test_cluster_kill(c):
     victim, _ = _ready(c)
     _leave_only_sbd(c)
     with _late_corosync(c, victim), Lives(c) as lives:
-        time.sleep(1)
+        c.wait(lives.heard, 5, "the resource is heard")
         began = c.now()
         c.sh(victim, "systemd-run -q duet cluster kill --yes")
         _, after = _taken_over(c, lives, victim)
@@ -295,7 +295,7 @@ def test_crash_test(c):
     c.wait_settled(60)
     c.wait(lambda: "not yet" not in c.duet(heir, "status --full").stdout, 30, "both nodes have checked the device", 3)
     with _late_corosync(c, victim), Lives(c) as lives:
-        time.sleep(1)
+        c.wait(lives.heard, 5, "the resource is heard")
         said = c.duet(heir, f"crash-test {victim} --method=freeze --yes", timeout=600).stdout
         _taken_over(c, lives, victim)
     expect("PASS" in said and f"fenced: {victim}" in said, said)

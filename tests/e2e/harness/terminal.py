@@ -5,7 +5,10 @@ import os
 import pty
 import select
 import subprocess
+import termios
 import time
+
+from lab import procs
 
 
 class Terminal:
@@ -39,13 +42,15 @@ class Terminal:
         self.text += data.decode("utf-8", "replace").replace("\r\n", "\n")
         return bool(data)
 
-    def answer(self, question, words, timeout=20):
-        """Waits until the question stands at the end, then types the words."""
+    def answer(self, question, words, timeout=20, hidden=False):
+        """Waits until the question stands at the end, then types the words. A `hidden` answer also waits until the
+        echo is off, because switching it off drops what was typed before."""
         end = time.monotonic() + timeout
         while not self.text.endswith(question):
             if not self._read(0.2) or time.monotonic() > end:
                 raise AssertionError(f"it did not ask '{question}' but said:\n{self.text}")
-        time.sleep(0.1)  # switching the echo off drops what was typed before
+        if hidden:
+            procs.wait_until(lambda: not termios.tcgetattr(self.master)[3] & termios.ECHO, timeout, "the echo is off")
         os.write(self.master, (words + "\n").encode())
 
     def finish(self, timeout=60):

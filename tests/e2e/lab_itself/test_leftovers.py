@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The lab itself: a second one beside the first, and nothing left behind, also after kill -9 of the script."""
 
+import contextlib
 import os
 import signal
 import subprocess
@@ -13,7 +14,7 @@ from harness.runner import expect
 from harness.traces import traces
 from lab import hypervisor, procs
 from lab.build import ROOT
-from lab.lab import Lab
+from lab.lab import Lab, LabError
 
 SECOND = "second"
 UP = """
@@ -45,6 +46,14 @@ def test_killed_while_the_root_is_made(_):
         procs.wait_until(lambda: not at_work(), 5, "mmdebstrap has ended", 0.1)
 
 
+def _expect_nothing_left(before):
+    """The kernel removes what has been killed a moment after `down` has returned."""
+    with contextlib.suppress(LabError):
+        procs.wait_until(lambda: traces(SECOND) <= before, 2, "nothing is left")
+    left = traces(SECOND) - before
+    expect(not left, f"left behind: {sorted(left)}")
+
+
 def test_second_lab_and_nothing_left(c):
     """A second lab beside this one has its own nodes; its `down` leaves nothing, and this lab does not notice."""
     before, boots = traces(SECOND), c.boots()
@@ -58,9 +67,7 @@ def test_second_lab_and_nothing_left(c):
         lab.node("server1").crash()
     finally:
         lab.down()
-    time.sleep(0.5)
-    left = traces(SECOND) - before
-    expect(not left, f"left behind: {sorted(left)}")
+    _expect_nothing_left(before)
     expect(c.boots() == boots, "a node of the first lab was restarted")
     c.wait_online(5)
 
@@ -77,9 +84,7 @@ def test_repair_after_kill(c):
     lab = Lab(SECOND)
     lab.lock()
     lab.down()
-    time.sleep(0.5)
-    left = traces(SECOND) - before
-    expect(not left, f"left behind: {sorted(left)}")
+    _expect_nothing_left(before)
     c.wait_online(5)
 
 
@@ -106,6 +111,7 @@ def test_container_without_a_parent(c):
 def test_a_double_life_is_heard(c):
     """Started by hand on one node after the other, the resource Life lives once; on both at once, that is heard."""
     agent = "/usr/lib/ocf/resource.d/labtest/Life"
+    running = set()
     with Lives(c) as lives:
         for order in (("server1 start", "server1 stop", "server4 start", "server4 stop"),
                       ("server1 start", "server4 start", "server1 stop", "server4 stop")):
@@ -113,7 +119,10 @@ def test_a_double_life_is_heard(c):
             for step in order:
                 node, action = step.split()
                 c.sh(node, f"{agent} {action}")
-                time.sleep(0.1)
+                (running.add if action == "start" else running.remove)(node)
+                done = c.now()
+                c.wait(lambda: running <= {life.node for life in lives.heard() if life.last > done}, 1,
+                       f"{step}: each running resource is heard")
         expect([life.node for life in lives.heard()] == ["server1", "server4"] * 2, f"heard: {lives.heard()}")
         expect(len(lives.doubles()) == 1, f"lived twice, heard: {lives.doubles()}")
 

@@ -115,7 +115,10 @@ def test_clones_and_awkward_text(c):
     c.duet("server1", "resource create twin ocf:labtest:Puppet clone --wait=20")
     c.duet("server1", "constraint location hagroup rule id=public score=0 defined one")  # so the metrics have its value
     c.server1.run(["duet", "node", "attribute", "server1", "one=\x1b[2J\"\\", "other=\ufffe<&"])
-    page = c.sh("server1", "systemctl start duet-webd; sleep 2; curl -sf http://127.0.0.1:9664/metrics") + "\n"
+    c.sh("server1", "systemctl start duet-webd")
+    scrape = "curl -sf http://127.0.0.1:9664/metrics"
+    c.wait(lambda: 'name="one"' in c.sh("server1", scrape, check=False), 10, "the attribute is a label")
+    page = c.sh("server1", scrape) + "\n"
     series = [line.rsplit(" ", 1)[0] for line in page.splitlines() if not line.startswith("#")]
     expect(len(set(series)) == len(series) and 'duet_resource_down{resource="twin"} 0' in page, page)
     expect("[2J" in page and "\x1b" not in page, page)

@@ -107,7 +107,7 @@ def _form(c):
     with Terminal(c.server1, shlex.split("pcs cluster auth server1 server4")) as terminal:
         terminal.answer("(yes/no)? ", "yes")
         terminal.answer("Username: ", "hacluster")
-        terminal.answer("Password: ", PASSWORD)
+        terminal.answer("Password: ", PASSWORD, hidden=True)
         code, text = terminal.finish()
     expect(code == 0, text)
     c.sh("server1", CLASSIC, timeout=180)

@@ -23,6 +23,7 @@ HOMES = {"password of a resource": "/etc/cluster/duet-secrets",  # neither store
          "corosync key": "/etc/corosync/authkey(.duet-previous)?|/var/lib/duet-execd/.*"}
 # Daemons that leave a core file when they crash, if they let themselves be dumped: {unit: where}
 DUMPED = {"duetd": "/var/lib/duet", "duet-admind": "/var/lib/duet-admind", "duet-execd": "/var/lib/duet-execd"}
+BLACKBOX = "/var/lib/duet/duetd.blackbox"
 SEEN = "/run/canary/processes"  # by the fence agent of this test
 SOURCES = "/root/canary."  # files of this test, which the commands read
 
@@ -112,7 +113,9 @@ def _told(c):
         script = "; ".join(f"duet {line} --debug{form}" for line in lines
                            for form in ("", " --output-format=json", " --output-format=cmd"))
         yield f"{node}: duet", c.sh(node, f"({script}) 2>&1", check=False, timeout=120)
-        c.sh(node, "systemctl kill -s USR1 duetd; sleep 0.3")
+        c.sh(node, f"rm -f {BLACKBOX}; systemctl kill -s USR1 duetd")
+        c.wait(lambda node=node: c.sh(node, f"ls {BLACKBOX}", check=False), 5, f"{node} writes its blackbox")
+        c.status(node)  # duetd answers only when that file is complete
         yield f"{node}: journal", c.sh(node, "journalctl -a -q -o export --no-pager", check=False)
 
 

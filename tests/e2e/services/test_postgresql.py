@@ -26,7 +26,10 @@ def _writing(c, what, goes_on=True):
     with Writer(c.lab, watch_roles=True) as writer:
         yield
         ended = time.time()
-        time.sleep(2)
+        if goes_on:
+            writer.wait_for_rows()
+        else:
+            time.sleep(2)  # long enough for a wrong acknowledgement
     survivor = next(name for name in c.nodes if promoted(c, "db-clone", name) == [name])
     stored = {int(row) for row in Database(c.lab, "duet").sql(c.nodes[survivor], "select id from rows").split()}
     acknowledged = writer.acknowledged()

@@ -152,7 +152,7 @@ def authorize(c, words):
     with Terminal(c.nodes["server1"], ["duet", *shlex.split(words)]) as terminal:
         terminal.answer("(yes/no)? ", "yes")
         terminal.answer("Username: ", "hacluster")
-        terminal.answer("Password: ", PASSWORD)
+        terminal.answer("Password: ", PASSWORD, hidden=True)
         code, text = terminal.finish()
     expect(code == 0, f"{words}: exit {code}\n{text}")
     expect(PASSWORD not in text, "the password is shown")
