@@ -105,7 +105,7 @@ def test_parameter_changed_back_restarts_nothing(c):
         said = c.duet("server1", "resource update VIP arp_count=3").stderr
         c.duet("server4", "resource update VIP arp_count=")
         c.duet("server1", "property set maintenance-mode=false --wait=60")
-        time.sleep(2)
+        time.sleep(2)  # long enough for a wrong restart
         expect(c.unit_start("server1") == started, "haproxy was restarted")
         expect("has to wait: the cluster is in maintenance mode" in said, said)
 

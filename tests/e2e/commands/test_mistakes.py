@@ -20,7 +20,7 @@ def test_missing_software_fences_nobody(c):
     for rid in ("mail", "notify"):
         c.wait(lambda: c.duet("server1", f"why {rid}", check=False).stdout.count("not installed") >= 2, 20,
                f"{rid} is banned from both nodes, with the reason")
-    time.sleep(2)
+    time.sleep(2)  # long enough for a wrong fencing
     expect(c.fencings() == before, f"fencings: {before} {c.fencings()}")
     c.duet("server1", "resource delete mail notify")
     c.wait_served("server1")

@@ -125,7 +125,7 @@ def test_switchover_with_fixed_scores(c):
     why = c.duet("server1", "why keys", check=False).stdout
     expect("promotion scores (999)" in why, why)
     c.duet("server1", "resource move keys-clone server4 --promoted --wait=20")
-    time.sleep(4)
+    time.sleep(4)  # the agent renews its scores at each monitor, every second
     expect(promoted("server4"), c.text_status("server1"))
     c.duet("server1", "resource move-with-constraint keys-clone server1 --promoted --wait=20")
     c.duet("server1", "resource clear keys-clone --wait=20")

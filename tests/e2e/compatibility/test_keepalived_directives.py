@@ -97,7 +97,7 @@ def test_preemption(c):
     expect(time.monotonic() - began >= 8, "the address has returned early")
     c.duet("server1", "resource meta front failback-delay= resource-stickiness=2")
     _leave_server1(c)
-    time.sleep(2)
+    time.sleep(2)  # long enough for a wrong return
     _wait_held(c, "server4")
 
 

@@ -47,7 +47,7 @@ def test_isolate_spares_the_resources(c):
     c.ready("server4")
     before = c.unit_start("server4")
     c.sh("server4", "systemctl isolate multi-user.target")
-    time.sleep(2)
+    time.sleep(2)  # long enough for a stop to be noticed
     expect(c.unit_start("server4") == before and not c.failed_actions(), c.text_status("server4"))
 
 

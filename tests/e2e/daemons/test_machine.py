@@ -205,7 +205,7 @@ def test_killed_cluster(c):
         began = time.monotonic()
         machine.control("kill")
         took = time.monotonic() - began
-        time.sleep(1)
+        time.sleep(1)  # systemd would have started them again by then
         expect("active" not in _active(c, "server4"), f"running again: {_active(c, 'server4')}")
         figure("kill of the cluster on one node", took, 5)
         machine.control("start")

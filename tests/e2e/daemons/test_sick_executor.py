@@ -139,7 +139,7 @@ def test_hung_systemd(c):
         c.sh("server1", "NOTIFY_SOCKET=/run/systemd/notify timeout 4 sh -c "
                         "'while systemd-notify --no-block X=1; do :; done'; true")
         _await_text(c, "server1 cannot reach systemd")
-        time.sleep(5)
+        time.sleep(5)  # monitors time out meanwhile
         c.duet("server1", "node attribute server1 rack=1", timeout=8)
     finally:
         os.kill(init, signal.SIGCONT)
@@ -159,12 +159,12 @@ def test_broken_supervisor(c):
     remove, restore = f"mv {SUPERVISOR} /root/duet-run", f"mv /root/duet-run {SUPERVISOR}"
     with _fault(c, "server1", remove, restore):
         _await_text(c, "duet-run: No such file")
-        time.sleep(4)
+        time.sleep(4)  # monitors cannot run meanwhile
     c.wait_settled()
     with _fault(c, "server4", f"{remove}; cp /bin/false {SUPERVISOR}", restore):
         _await_text(c, "server4 cannot monitor, start or stop resources: duet-run ended before")
         c.duet("server1", "constraint location extra prefers server4=5000")
-        time.sleep(1)
+        time.sleep(1)  # long enough for a wrong move
         expect(c.where("extra") == "server1", c.text_status("server1"))
     c.wait_started("extra", "server4")
     expect(not c.failed_actions(), c.text_status("server1"))
@@ -201,7 +201,7 @@ def test_replaced_node(c):
     c.sh("server4", f"head -c 4096 /dev/urandom >{FENCE_KEY}")
     code = c.duet("server4", "token").stdout.strip()
     c.duet("server1", f"cluster auth server4 --token={code}")
-    c.sh("server4", "sleep 2; test ! -e /etc/cluster/duet-secrets")
+    c.sh("server4", "sleep 2; test ! -e /etc/cluster/duet-secrets")  # long enough for a wrong copy
     c.duet("server1", "cluster node add server4 --start --wait=30")
     facts = f"sha256sum {FENCE_KEY} /etc/cluster/duet-secrets; systemctl is-enabled corosync duetd"
     expect(c.sh("server4", facts) == c.sh("server1", facts), "the nodes differ")

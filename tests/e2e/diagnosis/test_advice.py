@@ -182,7 +182,7 @@ def test_lone_start(c):
     with links.dropping(c, "udp dport 5405-5412"):
         c.wait(lambda: not c.server1.is_on(), 60, "server1 is fenced in its turn", 0.2)
         c.wait_served("server4")
-        time.sleep(5)
+        time.sleep(5)  # long enough for a wrong power-on
         expect(not c.server1.is_on(), "server1 was powered on again")
         expect(c.fencings() == {name: count + 1 for name, count in before.items()}, f"{before}, then {c.fencings()}")
     c.ready("server4")

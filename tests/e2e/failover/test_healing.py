@@ -61,7 +61,7 @@ def test_service_returns_without_a_cleanup(c):
         _wait_said(c, "Nothing will change", "why hagroup")
         repaired = c.other(c.wait(lambda: c.where("VIP"), 10, "the address runs"))
         c.sh(repaired, "cp /etc/hosts /root/hosts; echo '10.77.0.2 late.test' >>/etc/hosts")
-        time.sleep(12)
+        time.sleep(12)  # longer than the pause before a retry
         expect(not c.runs_haproxy(repaired), "a retry although they are turned off")
         c.duet("server1", "property unset retry-failed-starts")
         c.wait_served(repaired, 45)

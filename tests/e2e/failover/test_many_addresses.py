@@ -83,7 +83,7 @@ def test_carrier_rule(c):
         c.sh(first, "ip link set switch0 down; sleep 1.5; ip link set switch0 up")
         c.sh(second, "ip link set switch0 up")
         c.wait(lambda: "no carrier" not in c.text_status(first), 20, "the other node is ready again", 0.5)
-        time.sleep(3)
+        time.sleep(3)  # the grace period, after which a loss would have counted
         expect(not c.failed_actions() and c.where("front") == first, c.text_status(first))
 
         c.sh(first, "ip link set switch0 down")
@@ -103,6 +103,6 @@ def test_only_link_flaps(c):
         c.server1.unplug()
         time.sleep(0.7)
         c.server1.plug()
-        time.sleep(4)
+        time.sleep(4)  # longer than the grace period
     expect(not c.failed_actions() and c.where("own") == "server1", c.text_status("server1"))
     c.duet("server1", "resource delete own")

@@ -69,7 +69,7 @@ def test_network_restart(c):
         c.duet("server1", f"resource create {words} op monitor interval=2s meta migration-threshold=5 --wait=40")
     for node in c.nodes:
         c.sh(node, "ip link delete pub0")
-    time.sleep(12)
+    time.sleep(12)  # the outage: several monitors fail, and the stops after them
     expect(c.fencings() == fencings, "a node was fenced")
     for node in c.nodes:
         c.sh(node, MAKE_LINK)

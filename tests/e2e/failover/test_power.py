@@ -328,7 +328,7 @@ def test_pauses_fence_nobody(c):
     try:
         for node, seconds in zip([*c.nodes.values()] * 4, [2] * 6 + [2.5] * 2):
             node.stall(seconds)
-            time.sleep(1.3)
+            time.sleep(1.3)  # the node runs this long between the stalls
     finally:
         for node in c.nodes.values():
             node.sh("systemctl stop busy", check=False)

@@ -154,7 +154,7 @@ def test_no_false_failures(c):
     before = c.unit_start("server1")
     routes = "; ".join(f"ip route {{0}} blackhole {address}" for address in BACKENDS.values())
     c.sh("server1", routes.format("add"))
-    time.sleep(5)
+    time.sleep(5)  # several checks see the outage
     c.sh("server1", routes.format("delete"))
     c.duet("server1", "resource meta haproxy maintenance=true")
     c.sh("server1", f"systemctl kill -s STOP haproxy; sleep 5; systemctl kill -s CONT haproxy; chmod -x {CHECKER}")
@@ -200,7 +200,7 @@ def test_check_of_the_promoted_role(c):
     c.duet("server1", "resource create state ocf:heartbeat:Stateful op monitor interval=60s role=Promoted "
                       "op monitor interval=61s role=Unpromoted meta check-url=tcp://127.0.0.1:8003 "
                       "check-role=Promoted check-interval=100ms promotable --wait=30")
-    time.sleep(1)
+    time.sleep(1)  # ten checks fail meanwhile
     expect(not c.failed_actions(), "it failed in its start period")
     checked = [name for name in c.nodes if ":8003" in c.sh(name, "ps eww -o args= -C duet-service-check", check=False)]
     expect(len(checked) == 1, f"checked on {checked}")
@@ -234,6 +234,7 @@ def test_lost_carrier(c):
         c.duet("server1", "resource create front ocf:heartbeat:IPaddr2 ip=10.88.0.100 cidr_netmask=24 "
                           "op monitor interval=600s --wait=20")
         first = c.where("front")
+        # Then the grace period passes.
         c.sh(first, "ip link set switch0 down; sleep 1; ip link set switch0 up; sleep 3")
         expect(not _failures(c, "front"), "the flap was a failure")
         for threshold in ("", "1"):
@@ -243,6 +244,7 @@ def test_lost_carrier(c):
             _wait_said(c, "svc0 has no carrier")
             c.sh(c.other(first), "ip link set switch0 down")
             _wait_said(c, "front is not running")
+            # The outage outlasts that restart.
             c.sh(first, "systemctl restart duet-execd; sleep 3; ip link set switch0 up")
             c.wait_started("front", first, 20)
             c.sh(c.other(first), "ip link set switch0 up")
@@ -259,7 +261,7 @@ def test_pulled_cluster_cable(c):
     c.server4.freeze()  # so that no node is fenced before the grace period is over
     since = c.now()
     c.server1.unplug()
-    time.sleep(5)
+    time.sleep(5)  # longer than the grace period
     said = c.sh("server1", f"journalctl -q -u duetd -u duet-execd --since=@{since - 1:.0f}")
     expect("link eth0 is down" in said and "has no carrier" not in said, said)
     c.server1.plug()

@@ -24,7 +24,7 @@ def _pause(c):
     c.server1.freeze()
     time.sleep(4)
     c.server1.thaw()
-    time.sleep(2)
+    time.sleep(2)  # long enough for an order
 
 
 def _ordered(c):

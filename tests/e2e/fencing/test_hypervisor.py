@@ -45,7 +45,7 @@ def test_hung_libvirtd(c):
     finally:
         hypervisor.freeze_daemon(c.journal, False)
     _serves_again(c, "libvirtd hung")
-    time.sleep(3)
+    time.sleep(3)  # long enough for a late power-off
     expect(c.boots() == boots, "a request that was told to have failed was carried out when libvirtd went on")
     expect(c.fencings() == count, f"fencings before {count}, after {c.fencings()}")
     code, _, said = _agent(c, "server1", "list")
@@ -61,7 +61,7 @@ def test_no_take_over_while_libvirtd_hangs(c):
             cut = c.server1.cut_power()
             c.wait(lambda: (c.try_status("server4") or {"fencing": {"pending": []}})["fencing"]["pending"], 30,
                    "server4 wants to fence server1")
-            time.sleep(15)
+            time.sleep(15)  # long enough for a wrong takeover
             expect(c.sh("server4", "ip -o address show to 10.77.0.100", check=False) == "", "server4 took the address")
             expect(not [t for t in fencings_seen(c) if t == "Node1"], "the host says that Node1 is off")
         finally:

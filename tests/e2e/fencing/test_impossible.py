@@ -98,7 +98,7 @@ def test_own_node_and_device_while_the_peer_is_unclean(c):
     c.wait(lambda: c.node_state("server4", "server4").get("maintenance"), 5, "server4 in maintenance")
     c.sh("server4", "rm /run/puppet/local2/running")
     begun = len(c.puppet_log("server4"))
-    time.sleep(3)
+    time.sleep(3)  # long enough for a wrong recovery
     touched = [e for e in c.puppet_log("server4")[begun:] if e[2] in ("start", "stop")]
     expect(not touched, f"touched in maintenance: {touched}")
     c.sh("server4", ": >/run/puppet/local2/running")

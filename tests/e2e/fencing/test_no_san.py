@@ -10,7 +10,7 @@ from harness.lives import Lives
 from harness.runner import expect
 from harness.shared_disk import example, on_both, run_example
 
-MSGWAIT = 25  # seconds, as in the example
+MSGWAIT = 25  # seconds, as in the example; a node that sbd resets is gone within this time
 
 
 def _set_up(c, third):

@@ -14,7 +14,7 @@ from harness.runner import ROOT, expect, figure
 from lab import debs
 
 EXAMPLE = pathlib.Path(ROOT, "examples/production-pair")
-MSGWAIT = 25  # seconds, as in the example
+MSGWAIT = 25  # seconds, as in the example; a node that sbd resets is gone within this time
 SHORT_MSGWAIT = 20  # twice the watchdog's timeout, as sbd(8) advises
 LIFE = "resource create life ocf:labtest:Life"
 PACEMAKER_RESOURCES = """<resources>
@@ -269,7 +269,7 @@ def test_cluster_is_stopped_after_corosync_has_died(c):
         c.wait(lives.heard, 5, "the resource is heard")
         c.sh(victim, "sync; systemd-run -q sh -c 'pkill -KILL -x corosync; duet cluster stop --force'")
         c.wait(lambda: len(lives.heard()) == 2, 45, "the resource is started again")
-        time.sleep(2)
+        time.sleep(2)  # a victim that was still running would report in this time
         lives.check_exclusive()
 
 

@@ -190,7 +190,7 @@ def test_outage_during_an_order(c):
         with links.dropping(c, "ip protocol udp", hook="prerouting"):
             began = c.now()
             c.sh("server4", "nft delete table ip cut")
-            time.sleep(c.lost_member("server4", began, within=30) + 5 - c.now())
+            time.sleep(max(0, c.lost_member("server4", began, within=30) + 5 - c.now()))  # the order has 5 s to end
             events = c.duet("server4", "events").stdout
             expect("answers neither the power-off nor a status query" in events, f"the order goes on:\n{events}")
             time.sleep(max(0, began + outage.HARMLESS_SECONDS - c.now()))

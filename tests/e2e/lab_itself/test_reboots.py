@@ -51,7 +51,7 @@ def test_only_a_reboot_powers_a_node_on(c):
     c.sh("server4", f"systemd-run -p RemainAfterExit=yes -p 'ExecStop=sleep 60' -p Type=oneshot true && {REBOOT}")
     c.server4.destroy()
     c.wait(lambda: not any(c.boots().values()), 120, "both nodes are off")
-    time.sleep(3)
+    time.sleep(3)  # long enough for a wrong power-on
     expect(not any(c.boots().values()), f"a node has come back: {c.boots()}")
 
 

@@ -76,7 +76,7 @@ def test_answers_while_the_cluster_is_down(c):
     before = c.unit_start("server4", "duet-webd")
     c.duet("server4", "cluster stop")
     c.wait(lambda: _has_line(c.server4, "duet_up 0"), 5, "duet_up 0")
-    time.sleep(2)
+    time.sleep(2)  # duet-webd keeps asking meanwhile
     expect(c.sh("server4", "systemctl is-active duetd corosync", check=False).split() == 2 * ["inactive"], "restarted")
     expect(get(c.server4, "/healthz").status == 503, "/healthz does not fail")
     error, usual = get(c.server4, "/api/status"), c.duet("server4", "status --output-format=json", check=False)
@@ -112,7 +112,7 @@ def test_bad_requests_delay_no_scrape(c):
         with web_load.crowd(c.server4, size, slow_only):
             answers = []
             for _ in range(5):
-                time.sleep(0.6)
+                time.sleep(0.6)  # spreads the scrapes over the life of the bad requests
                 answers.append(get(c.server4, "/metrics"))
         expect(all("\nduet_up 1\n" in answer.text for answer in answers), "a scrape failed")
         figure(f"slowest scrape during {size} bad requests", max(answer.seconds for answer in answers), 1.0)

@@ -117,7 +117,7 @@ def test_maintenance_leaves_services_alone(c):
     c.sh("server1", "systemctl stop haproxy")
     c.wait(lambda: c.try_status("server1")["options"]["maintenance_mode"], 5, "maintenance shown")
     import time  # pylint: disable=import-outside-toplevel
-    time.sleep(2)
+    time.sleep(2)  # long enough for a wrong recovery
     active = c.sh("server1", "systemctl is-active haproxy", check=False)
     expect(active != "active", "haproxy was started in maintenance")
     c.duet("server1", "property set maintenance-mode=false")

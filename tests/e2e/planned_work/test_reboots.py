@@ -173,6 +173,6 @@ def test_a_node_that_does_not_come_back(c):
     c.server4.wait_booted()
     c.sh("server4", f"rm {drop_in}; systemctl daemon-reload; mv /root/authkey /etc/corosync; duet cluster start")
     c.wait_settled(60)
-    time.sleep(4)
+    time.sleep(4)  # long enough for the job to go on wrongly
     expect(c.duet("server4", "node reboot --status", check=False).returncode == 124, "the job has gone on")
     expect((c.boots()["server1"], c.unit_start("server1")) == (before["server1"], served), "server1 was touched")

@@ -208,7 +208,7 @@ def test_socket_pauses_with_its_service(c):
     for verb in ("enable", "delete"):
         c.duet("server1", "resource disable socket-and-service1 --wait=30")
         c.sh("server1", "systemctl kill --kill-who=main -s KILL duet-execd")
-        time.sleep(2)
+        time.sleep(2)  # the client keeps connecting meanwhile
         expect("api" not in _running(c, "server1"), "a client has started the service")
         c.duet("server1", f"resource {verb} socket-and-service1")
         c.wait(lambda: "api" in _running(c, "server1"), 20, "the service runs", 0.3)
@@ -250,7 +250,7 @@ def test_table(c):
     units = [f"'{unit}'" for kind in KINDS.values() for unit in kind.resources if not unit.endswith(".socket")]
     for way in (*RESTARTS, "systemctl restart api api.socket lazy lazy.socket"):
         c.sh(source, way.format(" ".join(units)))
-        time.sleep(2)
+        time.sleep(2)  # long enough for a restart to be taken for a failure
         c.wait(lambda: _running(c, source) == SERVICES, 30, f"{way}: all services run", 0.5)
         _expect_no_failure(c, way)
     expect(not _running(c, c.other(source)), "a service has moved")

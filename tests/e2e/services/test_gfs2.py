@@ -188,9 +188,9 @@ def test_cable_while_fencing_fails(c):
             c.server1.unplug()
             _wait_until_dlm_asks(c, "server4")
             c.sh("server4", "systemd-run cp /srv/shared/own /run/read")
-            time.sleep(10)
+            time.sleep(10)  # long enough for a wrong read
             c.duet("server4", "resource refresh files", check=False)  # its probe must wait for the fencing
-            time.sleep(80)
+            time.sleep(80)  # the outage of fencing, in which nothing may be granted
             seen = c.sh("server4", f"{replays}; ls /run/granted /run/read", check=False)
             expect(seen == replayed, f"{replayed} replays before, now: {seen}")
             why = c.duet("server4", "why files", check=False).stdout
@@ -219,7 +219,7 @@ def test_freeze_and_thaw(c):
         c.server1.freeze()
         _wait_until_dlm_asks(c, "server4")
         c.server1.thaw()
-        time.sleep(10)
+        time.sleep(10)  # it runs this long before fencing works again
 
 
 def test_snapshot(c):

@@ -143,10 +143,10 @@ def _freeze_and_thaw(c, node):
     """The node wakes up without its cable, and keeps its volumes until fencing works."""
     with shared_disk.failing_fencing(c):
         c.nodes[node].freeze()
-        time.sleep(40)
+        time.sleep(40)  # the length of the freeze
         c.nodes[node].unplug()
         c.nodes[node].thaw()
-        time.sleep(10)
+        time.sleep(10)  # long enough for a wrong takeover
         expect(not c.sh(c.other(node), "ls /sys/block | grep dm-", check=False), "a volume was taken without fencing")
 
 

@@ -88,7 +88,7 @@ def test_panic_and_a_stale_copy(c):
     # The stale copy must not be promoted, even if its agent gives it the highest score.
     c.sh(victim, "/usr/libexec/duet/tools/crm_attribute -l reboot -n master-disk -v 10000")
     why = c.duet(victim, "why disk-clone", check=False).stdout
-    time.sleep(20)
+    time.sleep(20)  # long enough for a wrong promotion
     expect(not promoted(c, "disk-clone", victim) and not c.failed_actions(victim), c.text_status(victim))
     expect("outdated" in why, why)
 
