@@ -59,22 +59,25 @@ class Database:
 
 
 class Writer:
-    """Writes through the floating address during a `with` block. Results can be read during and after the block."""
+    """Writes through the floating address during a `with` block. Results can be read during and after the block.
+    A `patient` one is for a database that nothing happens to: it gives up a slow write only where times are judged."""
 
-    def __init__(self, lab: Lab, watch_roles: bool = False) -> None:
+    def __init__(self, lab: Lab, watch_roles: bool = False, patient: bool = False) -> None:
         self.path = os.path.join(lab.settings.data, "sql-client")
         nodes = [node.spec.address for node in lab.nodes.values()] if watch_roles else []
-        argv = network.inside(lab.settings, ["/usr/bin/python3", _CLIENT, VIP, str(int(time.time() * 1000)), *nodes])
+        patience, first_row = timing.timeout(0) if patient else 0, int(time.time() * 1000)
+        argv = network.inside(lab.settings, ["/usr/bin/python3", _CLIENT, str(patience), VIP, str(first_row), *nodes])
         with open(self.path, "wb") as out:
             # pylint: disable-next=consider-using-with
             self.client = subprocess.Popen(argv, stdin=subprocess.PIPE, stdout=out)
 
     def __enter__(self) -> "Writer":
-        procs.wait_until(lambda: len(self.acknowledged()) > 10, 20, "the first rows are acknowledged", 0.1)
+        procs.wait_until(lambda: len(self.acknowledged()) > 10, timing.timeout(20), "the first rows are acknowledged",
+                         0.1)
         return self
 
     def __exit__(self, *_: object) -> None:
-        self.client.communicate(timeout=20)
+        self.client.communicate(timeout=timing.timeout(20))
 
     def _lines(self) -> list[list[str]]:
         # Iterating over a file that grows can yield the end of a line as a line of its own.

@@ -132,7 +132,7 @@ def test_postgresql(c):
     def postmasters():
         return [c.sh(node, "head -3 /var/lib/postgresql/*/main/postmaster.pid") for node in c.nodes]
     before = postmasters()
-    with Writer(c.lab, watch_roles=True) as writer:
+    with Writer(c.lab, watch_roles=True, patient=True) as writer:
         _take_over(c)
         writer.wait_for_rows()
     rows = sorted(writer.acknowledged())
