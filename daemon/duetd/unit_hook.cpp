@@ -101,7 +101,9 @@ void stop_socket(const char* path) {
   const std::string state = units::DirectManager{}.active_state(main_unit);
   if (state == "active") {
     // The same command may restart duetd next. Its job must be queued by then, or systemd refuses to start the socket.
-    std::this_thread::sleep_for(250ms);
+    const auto give_up = std::chrono::steady_clock::now() + 2s;  // the socket may be stopped on its own
+    while (units::DirectManager{}.job_type(main_unit).empty() && std::chrono::steady_clock::now() < give_up)
+      std::this_thread::sleep_for(20ms);
   } else if (state == "inactive" || state == "failed") {
     unlink(path);
   }
