@@ -25,7 +25,7 @@ function(duet_add_twins folder)
   endforeach()
 endfunction()
 
-option(DUET_COMMAND_PER_SOURCE "compile_commands.json has each source, also of targets that are compiled in batches" OFF)
+option(DUET_COMMAND_PER_SOURCE "compile_commands.json has each source, also those that are compiled in batches" OFF)
 if(DUET_COMMAND_PER_SOURCE)
   duet_add_twins("${PROJECT_SOURCE_DIR}")
   # Only the build with mutants and the linter compile these.

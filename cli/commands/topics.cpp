@@ -120,7 +120,7 @@ constexpr std::string_view alerts_topic = R"(Alerts: have the cluster report fai
   A delivery that fails is a warning in 'duet status'. Webhooks are retried; agents are not.
 )";
 
-// tests/e2e/test_89_like_pacemaker.py looks up the names in the left column, which end at two spaces.
+// tests/e2e/compatibility/test_like_pacemaker.py looks up the names in the left column, which end at two spaces.
 constexpr std::string_view differences = R"(Differences from pcs
 
   move         moves the resource once and leaves no constraint

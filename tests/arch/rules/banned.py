@@ -31,12 +31,13 @@ class Words:
 
 
 class AgentNames:
-    _TABLE = "core/model/known_agents."
+    _TABLE = "core/model/config/known_agents."
     _NAME = r'"(?:ocf:\w+:[\w-]+|IPaddr2?|IPv6addr|Route|Filesystem|LVM-activate|controld)"'
     _COMPARED = re.compile(r'agent(?:\.|->)(?:type|text\(\))\s*[!=]=\s*"|[!=]=\s*' + _NAME)
     BAD = [({"cli/x.cpp": 'if (one.agent.type == "redis") f();\n'}, "cli/x.cpp:1: compares"),
            ({"status/x.cpp": 'return name != "ocf:heartbeat:mariadb";\n'}, "status/x.cpp:1: compares")]
-    GOOD = [{"core/model/config/known_agents.hpp": 'return types == "IPaddr2";\n', "cli/x.cpp": 'a.agent.type == b.type;\n'}]
+    GOOD = [{"core/model/config/known_agents.hpp": 'return types == "IPaddr2";\n',
+             "cli/x.cpp": 'a.agent.type == b.type;\n'}]
 
     @classmethod
     def find(cls, tree):

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What doctor reads from a guest's sysfs about its panic device. Real kernels: tests/e2e/test_94_kernels.py.
+// What doctor reads from a guest's sysfs about its panic device. Real kernels: tests/e2e/failover/test_kernels.py.
 #include "cli/commands/diagnosis/panic_device.hpp"
 
 #include <fstream>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// stonith sbd, and changes and imports that concern sbd. Real disks are in tests/e2e/test_94_sbd.py.
+// stonith sbd, and changes and imports that concern sbd. Real disks are in tests/e2e/fencing/test_sbd.py.
 #include "cli/commands/pacemaker/inherited_sbd.hpp"
 #include "cli/formats/cib/cib.hpp"
 #include "cli/words/words.hpp"

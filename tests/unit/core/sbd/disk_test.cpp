@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The format of sbd's disks. tests/e2e/test_94_sbd.py reads those that sbd itself has written.
+// The format of sbd's disks. tests/e2e/fencing/test_sbd.py reads those that sbd itself has written.
 #include "tests/catch.hpp"
 #include "tests/unit/core/sbd/samples.hpp"
 

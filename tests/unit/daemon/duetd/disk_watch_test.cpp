@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The thresholds; real file systems are filled in tests/e2e/test_71_fitness.py.
+// The thresholds; real file systems are filled in tests/e2e/daemons/test_fitness.py.
 #include "daemon/duetd/disk_watch.hpp"
 
 #include "tests/catch.hpp"

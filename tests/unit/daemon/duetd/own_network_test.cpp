@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a node concludes from its interfaces; a real cable is pulled in tests/e2e/test_73_diagnosis.py.
+// What a node concludes from its interfaces; a real cable is pulled in tests/e2e/diagnosis/test_links_and_stalls.py.
 #include "daemon/duetd/own_network.hpp"
 
 #include "daemon/duetd/reader_view.hpp"

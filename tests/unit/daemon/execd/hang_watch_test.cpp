@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Which sequences of accept queues are a hang. tests/e2e/test_73_hangs.py has the real servers.
+// Which sequences of accept queues are a hang. tests/e2e/failover/test_hangs.py has the real servers.
 #include "daemon/execd/watches/hang_watch.hpp"
 
 #include "tests/catch.hpp"
