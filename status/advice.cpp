@@ -6,6 +6,7 @@
 
 #include "core/base/format.hpp"
 #include "core/message/cut_off.hpp"
+#include "core/message/silent_host.hpp"
 #include "core/model/config/fence_cover.hpp"
 #include "core/model/options/lone_start.hpp"
 
@@ -34,7 +35,10 @@ std::vector<std::string> ways_out(const ClusterView& view, const Node& node, con
   if (waits && can_fence && !state.evidence && options.stonith_enabled && !options.maintenance_mode) {
     ways.emplace_back("have it fenced after startup-fence-wait: duet quorum unblock");
   }
-  if (can_fence) {
+  if (const NodeHost* host = silent_host_of(view, node.id)) {
+    ways.push_back(formatted("bring back its host {} or the fence daemon there, then: {}", host->address,
+                             fence_command(view, node)));
+  } else if (can_fence) {
     const bool has_failed = std::ranges::contains(view.fencing, node.id, &FencingProgress::target);
     ways.push_back((has_failed ? "repair its fence device, then: " : "fence it now: ") + fence_command(view, node));
   }
@@ -73,6 +77,8 @@ std::vector<std::string> missing_node_advice(const ClusterView& view, NodeId nod
 
 std::string doubt_about_fencing(const ClusterView& view, NodeId node) {
   const Node* target = view.effective.node(node);
+  if (const NodeHost* host = silent_host_of(view, node))
+    return formatted("Its host {} does not answer, so the fencing may fail.", host->address);
   std::string doubt;
   for (const DeviceHealth& health : view.devices) {
     if (health.node != view.self || (health.known && health.healthy)) continue;

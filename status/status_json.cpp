@@ -55,6 +55,7 @@ Json node_json(const NodeStatus& node) {
                {"reason", node.why},
                {"attributes", node.attributes},
                {"impairments", impairments}};
+  if (node.host) json["host"] = {{"address", node.host->address}, {"silent", node.host->silent}};
   if (node.fitness.sbd) json["sbd"] = sbd_json(*node.fitness.sbd);
   if (node.fitness.readiness) {
     json["unready"] = Json::array();

@@ -145,7 +145,9 @@ std::string fence_event_text(const FenceLine& line, bool last) {
   text += formatted("{} {} at {}", last ? " last" : "", outcome_text(event.outcome), iso_time(event.unix_ms));
   if (event.attempts > 1) text += formatted(" after {} tries", event.attempts);
   if (!event.detail.empty()) text += formatted(": {}", escape_line(event.detail, 200));
-  if (event.outcome == FenceOutcome::failed && line.later_success) text += " (a later attempt succeeded)";
+  if (event.outcome == FenceOutcome::failed && line.later_success)
+    text +=
+        line.later_confirmed ? " (an administrator later confirmed that it is off)" : " (a later attempt succeeded)";
   if (text.ends_with('.')) text.pop_back();
   return formatted("{}. Reason: {}", text, fence_cause_text(event.cause));
 }

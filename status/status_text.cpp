@@ -8,6 +8,7 @@
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
 #include "core/health/clones.hpp"
+#include "core/health/person_needed.hpp"
 #include "core/model/options/option_names.hpp"
 #include "core/model/text.hpp"
 #include "status/clone_text.hpp"
@@ -244,13 +245,24 @@ std::string check_line(const StatusModel& model) {
     what += formatted("{}{} nodes online", what.empty() ? "" : ", ", online);
     if (proof) what += formatted(", fencing checked {} ago", age_text(*proof));
   } else {
-    what = model.reasons.front().text;
+    what = headline_of(model.reasons.front());
   }
   const std::string_view word = model.health == Health::down ? "CRITICAL" : to_string(model.health);
   std::string figures = formatted("nodes_online={};; resources_started={};;", online, started);
   // 60 s: two monitors of a device were missed; 300 s: nobody knows whether it works.
   if (proof) figures += formatted(" fence_age={}s;60;300", *proof / 1000);
   return formatted("DUET {} - {} | {}\n", word, what, figures);
+}
+
+std::string hosts_text(const StatusModel& model) {
+  std::string text;
+  for (const NodeStatus& node : model.nodes) {
+    if (!node.host) continue;
+    const bool is_current = node.online && !node.host->silent;
+    text += formatted("  * {} {} on {}{}\n", node.name, is_current ? "runs" : "was last seen", node.host->address,
+                      node.host->silent ? ", which does not answer" : "");
+  }
+  return text.empty() ? text : "\nHosts:\n" + text;
 }
 
 std::string nodes_by_state_text(const StatusModel& model) {

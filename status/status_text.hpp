@@ -43,6 +43,8 @@ struct StatusOptions {
 [[nodiscard]] std::string node_list_text(const StatusModel& model, const StatusOptions& options);
 /// Items only; `devices` chooses fence devices or the rest. Empty if there are none.
 [[nodiscard]] std::string item_list_text(const StatusModel& model, const StatusOptions& options, bool devices);
+/// The section of `stonith status` on the hosts that run the nodes. Empty if none is known.
+[[nodiscard]] std::string hosts_text(const StatusModel& model);
 /// `pcs status nodes`
 [[nodiscard]] std::string nodes_by_state_text(const StatusModel& model);
 [[nodiscard]] std::string fencing_history_text(const StatusModel& model);

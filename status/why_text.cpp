@@ -14,6 +14,7 @@
 #include "core/health/status_parts.hpp"
 #include "core/message/cut_off.hpp"
 #include "core/message/ipc_compat.hpp"
+#include "core/message/silent_host.hpp"
 #include "core/model/config/fence_cover.hpp"
 #include "core/model/config/group_order.hpp"
 #include "core/model/config/members.hpp"
@@ -434,6 +435,8 @@ Explanation why_node(const ClusterView& view, NodeId node) {
     out.as_wanted = false;
     out.text += formatted("  {}\n  to resolve: {}\n", own->text, own->fix);
   }
+  if (status.host && status.host->silent && cut_off(view) == nullptr)
+    out.text += formatted("  {}\n", silent_host_text(status.host->address, status.name));
   // A clean leave is told below, with what it left running.
   if (!status.why.empty() && status.why != left_cleanly_text)
     out.text += formatted("  {}\n", escape_line(status.why, 400));
@@ -498,7 +501,9 @@ Explanation why_device(const ClusterView& view, const std::string& id) {
     out.text += formatted("  {}: {}\n", node.name, device_covers(*device, node) ? covered : "not covered");
   }
   if (item.failed) {
-    out.text += "  repair the device or the way to it; Duet tries again by itself\n";
+    const NodeHost* host = silent_host_behind(view, id);
+    const std::string broken = host == nullptr ? "the device" : "the host " + host->address;
+    out.text += formatted("  repair {} or the way to it; Duet tries again by itself\n", broken);
     out.text += "  to see which step fails: duet stonith test\n";
   }
   if (item.disabled) out.text += formatted("  to resolve: duet stonith enable {}\n", id);

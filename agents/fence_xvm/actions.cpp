@@ -157,7 +157,7 @@ int Run::no_success_of_domain(const Outcome& outcome) {
   quick.timeout = std::min(quick.timeout, second_look_seconds);
   const Outcome listed = ask_host(quick, {Operation::list, options_.domain}, secret_);
   if (is(listed, Answer::list_follows) && !knows_domain(listed.end.hosts, options_.domain)) {
-    return failed(explain_unknown_domain(options_, listed.end.hosts, listed.peer));
+    return failed(explain_unknown_domain(options_, listed.end.hosts, listed.peer, listed.others));
   }
   return no_success(outcome);
 }
@@ -180,7 +180,7 @@ int Run::monitor() {
   const Outcome listed = ask({Operation::list, options_.domain});
   if (!is(listed, Answer::list_follows)) return no_success(listed);
   if (knows_domain(listed.end.hosts, options_.domain)) return print(host_name_line(outcome));
-  return failed(explain_unknown_domain(options_, listed.end.hosts, listed.peer));
+  return failed(explain_unknown_domain(options_, listed.end.hosts, listed.peer, listed.others));
 }
 
 int Run::list() {

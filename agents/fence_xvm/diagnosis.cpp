@@ -193,7 +193,9 @@ Lines explain_answer(const Outcome& outcome, const AgentOptions& options) {
 }
 
 Lines explain_unknown_domain(const AgentOptions& options, const std::vector<HostRecord>& hosts,
-                             const net::IpAddress& host) {
+                             const net::IpAddress& host, const std::vector<net::IpAddress>& others) {
+  std::string likewise;
+  for (const net::IpAddress& other : others) likewise += concat(" The host ", other.to_string(), " says the same.");
   std::string known;
   for (const HostRecord& record : hosts) {
     if (known.size() > 300) {
@@ -205,7 +207,7 @@ Lines explain_unknown_domain(const AgentOptions& options, const std::vector<Host
   }
   return {"Operation failed",
           concat("The host ", host.to_string(), " knows no domain \"", escape_line(options.domain),
-                 "\", or its groups hide it from this node."),
+                 "\", or its groups hide it from this node.", likewise),
           known.empty() ? std::string{"No domain is visible to this node."}
                         : concat("It shows this node: ", known, ". Names are case-sensitive.")};
 }

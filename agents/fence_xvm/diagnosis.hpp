@@ -22,6 +22,6 @@ using Lines = std::vector<std::string>;
 
 /// For a domain that is not in the host's list.
 [[nodiscard]] Lines explain_unknown_domain(const AgentOptions& options, const std::vector<HostRecord>& hosts,
-                                           const net::IpAddress& host);
+                                           const net::IpAddress& host, const std::vector<net::IpAddress>& others = {});
 
 }  // namespace duet::xvm

@@ -395,8 +395,11 @@ void Exchange::judge(const Connection& connection, Instant now) {
   const int found = rank_of(end, trusted);
   // A second host's list: of all, or without the domain that is looked for.
   if (found == best_rank_ && found >= rank_answered) merge_hosts(outcome_.end.hosts, end.hosts);
+  const bool is_new = connection.peer != outcome_.peer && !std::ranges::contains(outcome_.others, connection.peer);
+  if (found == best_rank_ && found >= rank_answered && is_new) outcome_.others.push_back(connection.peer);
   if (found <= best_rank_) return;
   best_rank_ = found;
+  outcome_.others.clear();
   outcome_.kind = end.kind == SessionEnd::Kind::answered ? Outcome::Kind::answered : Outcome::Kind::failed;
   outcome_.end = end;
   outcome_.peer = connection.peer;

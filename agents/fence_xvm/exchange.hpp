@@ -22,10 +22,11 @@ struct Outcome {
     not_sent,     ///< no datagram could be sent, or no port to listen on; `errors` say why
   };
   Kind kind = Kind::not_sent;
-  SessionEnd end;                    ///< of the call-back that counts
-  net::IpAddress peer;               ///< who called back
-  net::IpAddress source;             ///< of fence_virt's connection
-  std::optional<ResponseClue> clue;  ///< if the response was wrong
+  SessionEnd end;                      ///< of the call-back that counts
+  net::IpAddress peer;                 ///< who called back
+  net::IpAddress source;               ///< of fence_virt's connection
+  std::optional<ResponseClue> clue;    ///< if the response was wrong
+  std::vector<net::IpAddress> others;  ///< the hosts besides `peer` whose answer was no better
   std::vector<LocalAddress> tried;
   std::vector<std::string> errors;
   unsigned rounds = 0;  ///< how often each address was sent from

@@ -12,8 +12,10 @@
 #include "core/base/firewall_ports.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
+#include "core/message/silent_host.hpp"
 #include "core/model/config/virt_agent.hpp"
 #include "core/xvm/agent_options.hpp"
+#include "core/xvm/host_address.hpp"
 #include "core/xvm/request.hpp"
 
 namespace duet::cli {
@@ -52,8 +54,9 @@ struct XvmDiagnosis {
   std::string visible_domains;
 };
 
-/// The only code that reads fence_xvm's text. An agent has no other channel for its reason, and the output may come
-/// from fence-virt or from an older Duet on the peer, so agents/fence_xvm/diagnosis.cpp must keep these phrases.
+/// Besides host_sign_in(), the only code that reads fence_xvm's text. An agent has no other channel for its reason, and
+/// the output may come from fence-virt or from an older Duet on the peer, so agents/fence_xvm/diagnosis.cpp must keep
+/// these phrases.
 XvmDiagnosis parse_xvm_output(std::string_view output) {
   using Kind = XvmDiagnosis::Kind;
   const auto says = [&](std::string_view phrase) { return output.contains(phrase); };
@@ -94,6 +97,7 @@ struct Trouble {
   std::string reporter;
   bool works_elsewhere = false;  ///< the other node has tested it, and found no fault
   bool for_commit = false;       ///< the device is about to be committed, which could be done without a proof
+  bool has_worked = false;       ///< a host has answered it with these settings
 
   [[nodiscard]] std::string fix(std::string cure) const {
     return for_commit ? std::move(cure) + "; to skip this test: --no-proof" : cure;
@@ -125,9 +129,10 @@ Failure nobody_answered(const Trouble& trouble, const std::string& limit) {
       .why = formatted(
           "{} received no answer{}", trouble.where,
           trouble.works_elsewhere ? "; the other node did, so compare their keys and their networks to the host" : ""),
-      .fix = trouble.fix(keys + "on the host: duet-virtd --check; with firewalld there: " +
-                         opening(firewall::host_service, "udp", trouble.value("ipport", ""), "libvirt") +
-                         "; if another firewall is in between, set callback_port to an open TCP port")};
+      .fix = trouble.fix(
+          keys + "on the host: duet-virtd --check; with firewalld there: " +
+          opening(firewall::host_service, "udp", trouble.value("ipport", ""), "libvirt") +
+          (trouble.has_worked ? "" : "; if another firewall is in between, set callback_port to an open TCP port"))};
 }
 
 /// `port` is a free one, not the wanted one, with callback_port=0 or after the agent has refused a callback.
@@ -270,6 +275,42 @@ Failure words_for(const Trouble& trouble) {
   return no_answer(trouble);
 }
 
+/// Names the host that has answered for the machine before, if the failure is that it no longer does.
+Failure with_silent_host(Failure failed, const Trouble& trouble, const ClusterConfig& config,
+                         const std::vector<NodeHost>& hosts) {
+  const TrialFinding& finding = trouble.finding;
+  const auto is_asked = [&](const NodeHost& one) {
+    return finding.target.empty() || finding.target == config.node_name(one.node);
+  };
+  const auto host = std::ranges::find_if(hosts, is_asked);
+  if (host == hosts.end()) return failed;
+  // fence_virtd reports a machine that it does not know as off, and the list does not show who has answered.
+  const bool is_unlisted = finding.fault == TrialFault::unknown_plug;
+  const xvm::HostSign sign =
+      is_unlisted ? xvm::HostSign::others_answer : xvm::host_sign_in(finding.said, host->address);
+  if (sign != xvm::HostSign::others_answer && (sign != xvm::HostSign::nobody_answers || trouble.works_elsewhere))
+    return failed;
+  std::vector<std::string> names;
+  for (const Node& node : config.nodes) {
+    const auto runs_it = [&](const NodeHost& one) { return one.node == node.id && one.address == host->address; };
+    if (std::ranges::any_of(hosts, runs_it)) names.push_back(node.name);
+  }
+  if (sign == xvm::HostSign::nobody_answers) {
+    failed.why = formatted("{}; {}", failed.what.substr(trouble.device.id.size() + 2), failed.why);
+  } else {
+    failed.id = "E12";
+    failed.why = is_unlisted && !host->silent
+                     ? formatted("or it no longer has the VM '{}'", shown(finding.plug))
+                     : formatted("it has answered for the VM '{}' before", shown(finding.plug));
+    if (trouble.works_elsewhere) failed.why += formatted("; only {} gets no answer", trouble.where);
+  }
+  if (sign == xvm::HostSign::others_answer || failed.id != "E12")
+    failed.fix = trouble.fix("on the host: duet-virtd --check");
+  failed.what = formatted("{}: {}", trouble.device.id, silent_host_text(host->address, join(names, " and ")));
+  failed.fix = "check that host's power and network; " + failed.fix;
+  return failed;
+}
+
 /// The one that says most: a proof against the map before silence.
 int weight(TrialFault fault) {
   constexpr std::array<TrialFault, 6> order{TrialFault::no_answer,     TrialFault::no_power_state,
@@ -281,8 +322,17 @@ int weight(TrialFault fault) {
 
 }  // namespace
 
+std::vector<NodeHost> proven_hosts(const ClusterView& view, const FenceDevice& device) {
+  const FenceDevice* configured = view.effective.device(device.id);
+  if (configured == nullptr || configured->agent != device.agent || configured->parameters != device.parameters)
+    return {};
+  std::vector<NodeHost> hosts = view.hosts;
+  std::erase_if(hosts, [&](const NodeHost& host) { return host.device != device.id; });
+  return hosts;
+}
+
 std::optional<Failure> worst_of(const std::vector<TrialFinding>& findings, const ClusterConfig& config,
-                                const FenceDevice& device, bool for_commit) {
+                                const FenceDevice& device, bool for_commit, const std::vector<NodeHost>& hosts) {
   const TrialFinding* worst = nullptr;
   for (const TrialFinding& finding : findings) {
     const int weighs = weight(finding.fault);
@@ -293,8 +343,14 @@ std::optional<Failure> worst_of(const std::vector<TrialFinding>& findings, const
   for (const TrialFinding& finding : findings) {
     if (finding.fault == worst->fault) where.push_back(config.node_name(finding.node));
   }
-  Failure failed = words_for({device, *worst, join(where, " and "), config.node_name(worst->node),
-                              std::ranges::contains(findings, TrialFault::none, &TrialFinding::fault), for_commit});
+  const Trouble trouble{device,
+                        *worst,
+                        join(where, " and "),
+                        config.node_name(worst->node),
+                        std::ranges::contains(findings, TrialFault::none, &TrialFinding::fault),
+                        for_commit,
+                        !hosts.empty()};
+  Failure failed = with_silent_host(words_for(trouble), trouble, config, hosts);
   failed.subject = device.id;
   return failed;
 }

@@ -65,6 +65,14 @@ DUET_MESSAGE(FencingProgress) {
   DUET_FIELD(attempts);
   DUET_FIELD(last_error, as::Text{});
   DUET_FIELD(next_try_ms, as::Milliseconds{});
+  DUET_FIELD(has_failed);
+}
+
+DUET_MESSAGE(NodeHost) {
+  DUET_FIELD(node);
+  DUET_FIELD(device, as::id);
+  DUET_FIELD(address, as::cut_name);
+  DUET_FIELD(silent);
 }
 
 DUET_MESSAGE(DeviceHealth) {
@@ -131,6 +139,7 @@ DUET_MESSAGE(ClusterView) {
   DUET_FIELD(overrides, as::List{overrides_max});
   DUET_FIELD(fencing, as::List{limits::nodes});
   DUET_FIELD(devices, as::List{limits::resources});
+  DUET_FIELD(hosts, as::List{limits::resources * limits::nodes});
   if constexpr (pass == Pass::take) take_warnings(check, wire, value);
   DUET_FIELD(unsafe, as::List{limits::nodes});
   DUET_FIELD(links_down, as::List{limits::links * limits::nodes});

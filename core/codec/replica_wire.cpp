@@ -196,6 +196,8 @@ DUET_MESSAGE(DeviceReport) {
   DUET_FIELD(age_ms, as::Milliseconds{});
   DUET_FIELD(awaits_status);
   DUET_FIELD(fault, as::Text{limits::reason_length});
+  DUET_FIELD(host, as::cut_name);
+  DUET_FIELD(host_is_silent);
 }
 
 DUET_MESSAGE(TrialWanted) {

@@ -12,6 +12,8 @@
 #include "core/fencing/off_time.hpp"
 #include "core/fencing/race.hpp"
 #include "core/fencing/trial.hpp"
+#include "core/message/cut_off.hpp"
+#include "core/message/silent_host.hpp"
 #include "core/model/config/fence_cover.hpp"
 #include "core/model/config/stateless.hpp"
 #include "core/model/config/virt_agent.hpp"
@@ -73,6 +75,23 @@ void check_host_of(const ClusterView& view, const FenceAgents& agents, const Nod
                 "until 'duet stonith confirm {0}'{1}",
                 node.name, unless, has_stateless ? "but stateless services " : ""),
       formatted("add a fencing level that does not need that host, such as fence_sbd or a power switch{}", trade));
+}
+
+/// The test that has just run knows better than the view, whose last check can be a minute old.
+void name_hosts(const ClusterView& view, const NodeHosts& hosts, Report& report) {
+  std::set<std::string> answering;
+  for (const Node& node : view.effective.nodes) {
+    for (const std::string& address : hosts.of(node.id)) {
+      answering.insert(address);
+      report.passed(Area::fence, "", formatted("{} runs on the host {}", node.name, escape_line(address, 64)));
+    }
+    if (const NodeHost* last = host_of(view, node.id); last != nullptr && hosts.of(node.id).empty())
+      report.passed(Area::fence, "", formatted("{} was last seen on the host {}", node.name, last->address));
+  }
+  if (cut_off(view) != nullptr) return;
+  for (Finding& silent : silent_host_findings(view)) {
+    if (!answering.contains(silent.subject)) report.add(Area::fence, std::move(silent));
+  }
 }
 
 LevelOffTime level_of(const DelayStatus& status) {
@@ -182,6 +201,11 @@ void NodeHosts::learn(const ClusterConfig& config, const FenceDevice& device,
   }
 }
 
+std::set<std::string> NodeHosts::of(NodeId node) const {
+  const auto found = addresses_.find(node);
+  return found == addresses_.end() ? std::set<std::string>{} : found->second;
+}
+
 std::optional<std::string> NodeHosts::common() const {
   if (addresses_.size() < 2) return std::nullopt;
   for (const std::string& address : addresses_.begin()->second) {
@@ -232,6 +256,7 @@ void check_hosts(const ClusterView& view, const FenceAgents& agents, const NodeH
                  Report& report) {
   const ClusterConfig& config = view.effective;
   if (!cluster_options(config).stonith_enabled || config.devices.empty()) return;
+  name_hosts(view, hosts, report);
   if (const auto address = hosts.common()) {
     report.hint({Code::host_shared}, Area::fence, common_host_text(config, *address), "move one node to another host");
   } else {

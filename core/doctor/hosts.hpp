@@ -23,6 +23,8 @@ class NodeHosts {
  public:
   /// Records the host addresses that a test of the device has found.
   void learn(const ClusterConfig& config, const FenceDevice& device, const std::vector<TrialFinding>& findings);
+  /// Empty if no host has answered for the node.
+  [[nodiscard]] std::set<std::string> of(NodeId node) const;
   /// The address of the host that runs both nodes.
   [[nodiscard]] std::optional<std::string> common() const;
   /// Whether the hosts of both nodes are known and differ.
@@ -49,7 +51,8 @@ struct HostDevices {
 /// "server1 and server4 both run on the host 10.0.0.1, so ..."
 [[nodiscard]] std::string common_host_text(const ClusterConfig& config, const std::string& address);
 
-/// Reports what happens when a host dies, and whether the fencing delay is long enough for the devices.
+/// Reports which host runs each node, what happens when a host dies, and whether the fencing delay is long enough for
+/// the devices.
 void check_hosts(const ClusterView& view, const FenceAgents& agents, const NodeHosts& hosts, const EventSource& events,
                  Report& report);
 

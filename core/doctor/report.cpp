@@ -106,6 +106,8 @@ std::vector<Check> Report::checks(const std::vector<std::string>& nodes) const {
     if (everywhere) joined.back().node = "both";
   }
   std::stable_sort(joined.begin(), joined.end(), [](const Check& a, const Check& b) { return a.area < b.area; });
+  // Much of the rest follows from it.
+  std::ranges::stable_partition(joined, [](const Check& check) { return check.code == Code::fence_host_silent; });
   return joined;
 }
 

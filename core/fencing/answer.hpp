@@ -12,6 +12,7 @@ namespace duet {
 
 inline constexpr std::int32_t status_on = 0;
 inline constexpr std::int32_t status_off = 2;
+inline constexpr const char* agent_timeout_text = "the agent timed out";
 
 /// The agent has run to its end, and ended with `code`.
 [[nodiscard]] inline bool exited_with(const OpOutcome& outcome, std::int32_t code) {
@@ -20,7 +21,7 @@ inline constexpr std::int32_t status_off = 2;
 
 /// Why a call of a fence agent has failed.
 [[nodiscard]] inline std::string agent_failure_text(const OpOutcome& outcome) {
-  if (outcome.status == OpStatus::timed_out) return "the agent timed out";
+  if (outcome.status == OpStatus::timed_out) return agent_timeout_text;
   if (outcome.status == OpStatus::not_installed) return "the agent is not installed here";
   if (!outcome.reason.empty()) return outcome.reason;
   if (outcome.status != OpStatus::done) return concat("the agent was ", to_string(outcome.status));

@@ -446,6 +446,7 @@ FencingProgress FenceJob::progress(Instant now) const {
   const bool running = call_ || (run_ && run_->next() == LevelRun::Next::verify);
   progress.attempts = attempts_ - (running && has_begun() ? 1U : 0U);  // only finished attempts
   progress.last_error = last_error_;
+  progress.has_failed = failures_ > 0;
   if (wait_.what() != For::nothing && (first_.answered || !wait_.is_asking())) {
     progress.next_try_ms = std::max<std::int64_t>(1, (wait_.until() - now) / 1ms);
   }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The word after "Health:" and its reasons: DOWN if something that should serve does not, WARNING if it serves and the
-// next failure is not covered, UNKNOWN if this node cannot tell.
+// next failure is not covered, UNKNOWN if this node cannot tell. person_needed.hpp has the exception.
 
 #include <algorithm>
 #include <set>
@@ -10,9 +10,11 @@
 #include "core/base/format.hpp"
 #include "core/health/agent_reports.hpp"
 #include "core/health/clones.hpp"
+#include "core/health/person_needed.hpp"
 #include "core/health/serving.hpp"
 #include "core/health/status_parts.hpp"
 #include "core/message/cut_off.hpp"
+#include "core/message/silent_host.hpp"
 #include "core/model/config/fence_cover.hpp"
 #include "core/model/config/members.hpp"
 #include "core/model/config/stateless.hpp"
@@ -71,6 +73,7 @@ class Judge {
     knowledge();
     doubles();
     services();
+    if (auto call = call_for_person(view_, plan_, model_)) add(std::move(*call));
     add_all(unserved_reasons(view_, model_));
     if (view_.state.fork) add({Code::config_forked, Severity::error, "", "", *view_.state.fork, end_of_fork()});
     address_conflicts();
@@ -347,6 +350,8 @@ class Judge {
            "duet property set stonith-enabled=true"});
       return;
     }
+    // Without a network of its own, this node learns nothing from a host's silence.
+    if (cut_off(view_) == nullptr) add_all(silent_host_findings(view_));
     for (const auto node : unverified_nodes(view_.effective, view_.state)) {
       add({Code::fence_node_unverified, Severity::warning, view_.effective.node_name(node), "",
            formatted("no fence device of {} has ever answered: nothing can be started",
@@ -436,7 +441,12 @@ class Judge {
     std::ranges::stable_sort(model_.reasons, std::greater{}, &Finding::severity);
     model_.health = model_.reasons.empty() ? Health::ok : health_of(model_.reasons.front().severity);
     // These cause what is unknown or missing, and the status shows only the first reasons. The node's own fault leads.
-    for (const Code cause : {Code::node_blocked, Code::node_cut_off}) {
+    const bool is_host_the_cause =
+        model_.health == Health::warning ||
+        (model_.health == Health::unknown && std::ranges::contains(model_.nodes, true, &NodeStatus::unclean));
+    for (const Code cause :
+         {Code::fence_host_silent, Code::fencing_needs_person, Code::node_blocked, Code::node_cut_off}) {
+      if (cause == Code::fence_host_silent && !is_host_the_cause) continue;
       const auto found = std::ranges::find(model_.reasons, cause, &Finding::code);
       if (found == model_.reasons.end()) continue;
       found->severity = model_.reasons.front().severity;

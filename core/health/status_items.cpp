@@ -8,6 +8,7 @@
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
 #include "core/health/status_parts.hpp"
+#include "core/message/silent_host.hpp"
 #include "core/model/config/clone.hpp"
 #include "core/model/config/fence_cover.hpp"
 #include "core/model/options/options.hpp"
@@ -164,6 +165,7 @@ NodeStatus node_status(const ClusterView& view, const Node& node) {
   status.id = node.id;
   status.name = node.name;
   status.attributes = node_attributes(view.state, node);
+  if (const NodeHost* host = host_of(view, node.id)) status.host = *host;
   const NodeState* state = state_of(view, node.id);
   const NodeOptions options = node_options(node);
   status.standby = options.standby;
@@ -325,9 +327,11 @@ void add_fencing(const ClusterView& view, StatusModel& model) {
     line.event = events[i];
     line.target = view.effective.node_name(line.event.target);
     line.by = view.effective.node_name(line.event.by);
-    line.later_success = std::any_of(
+    const auto success = std::find_if(
         events.begin() + static_cast<std::ptrdiff_t>(i) + 1, events.end(),
         [&](const auto& e) { return e.target == line.event.target && e.outcome == FenceOutcome::succeeded; });
+    line.later_success = success != events.end();
+    line.later_confirmed = line.later_success && success->manual;
     if (line.event.outcome == FenceOutcome::failed) model.failed_fencing.push_back(line);
     model.fencing_history.push_back(line);
   }

@@ -58,6 +58,7 @@ struct NodeStatus {
   std::string why;
   Attributes attributes;  ///< as rules see them
   Fitness fitness = {};
+  std::optional<NodeHost> host = {};
   [[nodiscard]] bool is_fit() const {
     return fitness.impairments.empty() && (!fitness.readiness || fitness.readiness->faults.empty());
   }
@@ -111,6 +112,7 @@ struct FenceLine {
   std::string target;
   std::string by;
   bool later_success = false;
+  bool later_confirmed = false;  ///< that success is an administrator's word
   std::optional<FencingProgress> progress;
 };
 

@@ -51,6 +51,15 @@ struct FencingProgress {
   std::uint32_t attempts = 0;
   std::string last_error;
   std::int64_t next_try_ms = 0;  ///< from now; 0: running
+  bool has_failed = false;       ///< an attempt has failed at every level, and no host holds the present one
+};
+
+/// The host that has last reported a node as on, through one fence device.
+struct NodeHost {
+  NodeId node;
+  ObjectId device;
+  std::string address;
+  bool silent = false;  ///< it has not answered the device's last call
 };
 
 /// Of one device, as one node sees it.
@@ -110,6 +119,7 @@ struct ClusterView {
   std::vector<Finding> warnings;  ///< damaged store, lying device, disk full, ...
   std::uint16_t own_minor = 0;    ///< of the stream
   std::uint16_t peer_minor = 0;   ///< likewise, and 0 while the peer is not a member
+  std::vector<NodeHost> hosts = {};
   std::vector<RetryTime> retries = {};
   std::vector<StopProgress> stops;       ///< without those ordered before this duetd joined
   std::int64_t peer_joined_unix_ms = 0;  ///< by this node's clock; 0: the peer is not a member, or has not said it

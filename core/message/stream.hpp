@@ -206,6 +206,8 @@ struct DeviceReport {
   /// For display: the device has yet to tell the power state of the receiver's boot.
   bool awaits_status = false;
   std::string fault = {};  ///< for display: why the device cannot fence the receiver, whatever its monitor says
+  std::string host = {};   ///< for display: the address of the host that has last reported the receiver as on
+  bool host_is_silent = false;
 };
 
 /// The sender's administrator wants to know what the other nodes find about this device (TryDevice).

@@ -58,6 +58,7 @@ NodeCore::Impl::Impl(NodeIdentity identity, const StoreImage& stored, std::vecto
   writer.sync_with_config(services.config.effective());
   base.delay.load(stored);
   fencing.refuted.load(stored);
+  fencing.outlets.hosts.load(stored);
   fencing.devices.load(writer, stored);
   if (!mutant::active("M33")) {
     fencing.evidence.load(stored);

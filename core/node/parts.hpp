@@ -61,6 +61,15 @@ struct ConfigParts {
   Dampening dampening{services};
 };
 
+/// The peer's outlets, and the hosts that answer for them.
+struct OutletParts {
+  Services& services;
+  BaseParts& base;
+  RefutedDevices& refuted;
+  KnownHosts hosts{services};
+  PlugCheck plugs{services, base.heartbeat, refuted, hosts};
+};
+
 /// Evidence and fence devices.
 struct FencingParts {
   Services& services;
@@ -75,8 +84,8 @@ struct FencingParts {
   SbdGuard sbd{services};
   DlmRequests dlm{services, base.heartbeat, base.turns};
   RefutedDevices refuted{services, base.heartbeat};
-  PlugCheck plugs{services, base.heartbeat, refuted};
-  DeviceMonitor devices{services, agents, refuted, plugs};
+  OutletParts outlets{services, base, refuted};
+  DeviceMonitor devices{services, agents, refuted, outlets.plugs, outlets.hosts};
   UnfenceController unfencing{services, base.planner, base.heartbeat, base.self_fence, manual, agents, devices};
   PowerStateCheck power{services, base.heartbeat, evidence, refuted};
   OverduePeerCheck overdue{services, base.heartbeat, power};
@@ -126,8 +135,9 @@ struct MemberParts {
   LeaveInquiry leave_inquiry{services, fencing.evidence};
   FenceFacts fence_facts{services,       base.filter,      base.transport, base.planner, base.heartbeat, base.turns,
                          fencing.manual, fencing.evidence, fencing.power,  join,         leave_inquiry};
-  FenceController fence_controller{services,    fencing.history, fencing.evidence, fencing.devices, fencing.common_host,
-                                   fencing.sbd, fence_facts,     base.delay};
+  FenceController fence_controller{services,        fencing.history,     fencing.evidence,
+                                   fencing.devices, fencing.common_host, fencing.sbd,
+                                   fence_facts,     base.delay,          fencing.outlets.hosts};
   Succession succession{services, base.turns, fencing.sbd, fencing.unfencing};
   LoneStart lone_start{services, fence_facts};
   EmergencyCommands emergency{services, fencing.evidence, fence_facts};

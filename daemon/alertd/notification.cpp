@@ -10,6 +10,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
+#include "core/health/person_needed.hpp"
 #include "core/model/reports/outcome_text.hpp"
 #include "core/model/text.hpp"
 #include "status/event_json.hpp"
@@ -155,7 +156,8 @@ Origin origin_of(const ClusterView& view) {
   return {view.effective.name, view.node_name, view.self.get()};
 }
 
-std::optional<Notification> notification_of(const ClusterEvent& event, const ClusterView& view) {
+std::optional<Notification> notification_of(const ClusterEvent& event, const ClusterView& view,
+                                            const std::optional<Finding>& call) {
   if (!event.facts || !event.node) return std::nullopt;
   const EventFacts& facts = *event.facts;
   const std::string node = view.effective.node_name(*event.node);
@@ -170,6 +172,10 @@ std::optional<Notification> notification_of(const ClusterEvent& event, const Clu
   } else if (is_fencing_result(facts)) {
     made.kind = AlertKind::fencing;
     made.variables = fencing_variables(event, facts, node, view.node_name);
+    if (facts.result == EventResult::failed && call) {
+      made.text += "; " + headline_of(*call);
+      made.variables["desc"] += "; " + headline_of(*call);
+    }
   } else {
     return std::nullopt;
   }
@@ -181,10 +187,11 @@ std::optional<Notification> notification_of(const ClusterEvent& event, const Clu
 Notification health_notification(const Origin& origin, std::int64_t unix_ms, std::string_view previous, Health health,
                                  const std::vector<Finding>& reasons) {
   const std::string_view state = to_string(health);
-  Notification made{.kind = AlertKind::health,
-                    .unix_ms = unix_ms,
-                    .text = formatted("health is {}{}", state, reasons.empty() ? "" : ": " + reasons.front().text),
-                    .variables = attribute_variables(origin.node, origin.node_id, "cluster-health", state)};
+  Notification made{
+      .kind = AlertKind::health,
+      .unix_ms = unix_ms,
+      .text = formatted("health is {}{}", state, reasons.empty() ? "" : ": " + headline_of(reasons.front())),
+      .variables = attribute_variables(origin.node, origin.node_id, "cluster-health", state)};
   made.variables["desc"] = made.text;
   Body listed = Body::array();
   for (const Finding& reason : reasons) {
@@ -237,6 +244,12 @@ std::optional<Notification> summarize(const Burst& burst, const std::set<AlertKi
                     .text = (incidents.empty() ? lead->text : incidents) + outcome,
                     .variables = lead->variables};
   made.variables["desc"] += (incidents.empty() ? "" : "; " + incidents) + outcome;
+  const bool calls = burst.call && std::ranges::any_of(items, [](const Notification* item) {
+                       return item->kind == AlertKind::health || item->kind == AlertKind::fencing;
+                     });
+  for (std::string* text : {&made.text, &made.variables["desc"]}) {
+    if (calls && !text->contains(burst.call->fix)) *text += "; " + headline_of(*burst.call);
+  }
   const std::vector<MoveRecord> moves = has_resources ? burst.moves : std::vector<MoveRecord>{};
   for (const MoveRecord& move : moves) add_detail(made.details, cli::move_sentence(move));
   Body listed = Body::array();

@@ -35,8 +35,9 @@ struct Notification {
 };
 
 /// Empty unless Pacemaker has an alert for the event: the end of an operation, a node that becomes a member or is lost,
-/// or the result of a fencing.
-[[nodiscard]] std::optional<Notification> notification_of(const ClusterEvent& event, const ClusterView& view);
+/// or the result of a fencing. A failed fencing also has `call`, the health's call for a person.
+[[nodiscard]] std::optional<Notification> notification_of(const ClusterEvent& event, const ClusterView& view,
+                                                          const std::optional<Finding>& call = {});
 [[nodiscard]] Notification health_notification(const Origin& origin, std::int64_t unix_ms, std::string_view previous,
                                                Health health, const std::vector<Finding>& reasons);
 /// An empty `value` means that the attribute was removed.
@@ -52,6 +53,7 @@ struct Burst {
   bool is_failover = false;
   std::optional<std::int64_t> served_ms = {};  ///< in a failover: how long the service took to return
   std::vector<MoveRecord> moves = {};
+  std::optional<Finding> call = {};  ///< the health's call for a person at the end of the burst
 };
 /// One notification for the items of these kinds, if any. A single item outside a failover is returned unchanged.
 [[nodiscard]] std::optional<Notification> summarize(const Burst& burst, const std::set<AlertKind>& kinds);

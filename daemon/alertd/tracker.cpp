@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/limits.hpp"
+#include "core/health/person_needed.hpp"
 #include "core/model/config/members.hpp"
 #include "core/model/reports/finding_codes.hpp"
 #include "status/incidents.hpp"
@@ -61,6 +62,8 @@ News Tracker::see(Instant now, const ClusterView& view, const std::vector<Cluste
     progress_.handed_over = view.state.nodes.at(view.self).leaving && !speaks_;
   }
   if (reconnected || !progress_.started) place_cursor(view, history);
+  const StatusModel status = status_model(view, plan_of(view));
+  burst_.call = call_among(status.reasons);
   const std::uint64_t before = progress_.event;
   for (auto event = std::ranges::upper_bound(history, before, {}, &ClusterEvent::number); event != history.end();
        ++event) {
@@ -70,7 +73,6 @@ News Tracker::see(Instant now, const ClusterView& view, const std::vector<Cluste
     last_event_ = now;
   }
   compare_attributes(view);
-  const StatusModel status = status_model(view, plan_of(view));
   compare_health({view.now_unix_ms}, status.health, status.reasons);
   if (reconnected || progress_.event != before || !view.outages.empty()) describe_incidents(view, history);
   return finish(is_at_rest(view));
@@ -79,6 +81,7 @@ News Tracker::see(Instant now, const ClusterView& view, const std::vector<Cluste
 News Tracker::miss(Instant now, WallTime wall, const Origin& origin) {
   now_ = now;
   burst_.origin = origin;
+  burst_.call.reset();
   compare_health(wall, Health::unknown,
                  {{Code::duetd_not_running, Severity::unknown, "", origin.node,
                    "duetd does not answer on " + origin.node, "systemctl status duetd"}});
@@ -126,7 +129,7 @@ void Tracker::take(const ClusterEvent& event, const ClusterView& view, const std
     if (burst_.moves.size() < OutageRecord::kept && std::ranges::any_of(burst_.items, is_its_start))
       burst_.moves.push_back(std::move(*move));
   }
-  const auto made = notification_of(event, view);
+  const auto made = notification_of(event, view, burst_.call);
   if (!made) return;
   if (made->kind != AlertKind::node) return add(*made, own || made->kind == AlertKind::fencing);
   if (own) return progress_.peer_state.clear();  // what the peer did meanwhile is not known

@@ -8,6 +8,7 @@
 
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
+#include "core/health/person_needed.hpp"
 #include "daemon/webd/built_in.hpp"
 #include "daemon/webd/page_history.hpp"
 #include "status/overview.hpp"
@@ -133,11 +134,12 @@ Html health_section(const Snapshot& snapshot) {
                     reason.fix.empty() ? Html{} : Html{"<code>{}</code>", reason.fix}};
   }
   if (model.job) reasons += Html{R"(<li class="ok"><span>Planned job: {}</span></li>)", model.job->title};
-  const char* meaning = "Everything that should run is running, and failover is ready.";
+  std::string meaning = "Everything that should run is running, and failover is ready.";
   if (model.disabled > 0) meaning = "Everything that is enabled is running, but something is disabled.";
   if (model.health == Health::warning) meaning = "No resource is down, but the cluster needs attention.";
   if (model.health == Health::down) meaning = "Something is not running as it should.";
   if (model.health == Health::unknown) meaning = "This node cannot tell what is running.";
+  if (const auto call = call_among(model.reasons)) meaning = "Action is needed: " + headline_of(*call);
   return Html{R"(<section class="card health {}" id="health"><div class="verdict"><div role="status">)"
               R"(<h2><span class="unseen">Health: </span>{}</h2><p>{}</p></div>{}</div>{}</section>)",
               ascii_lower(to_string(model.health)),

@@ -18,7 +18,8 @@ examples, add *--help* to a command.
 	Show fence devices and whether they have been verified to work.
 
 *duet stonith status* [_ID_]
-	Show device status ('show ID', 'show --full': configuration, as in pcs 0.9).
+	Show device status ('show ID', 'show --full': configuration, as in pcs 0.9). With fence_xvm or fence_virt, also
+	show which host runs each node, and whether it has stopped answering.
 
 *duet stonith config* [_ID_...]
 	Show the configuration of fence devices.

@@ -131,7 +131,8 @@ these cases:
 	newline, or if the host uses a different algorithm.
 
 *Operation failed*, The host ... knows no domain
-	The domain name is wrong, or a group hides the domain. The message lists the domains that are visible to this node.
+	The domain name is wrong, or a group hides the domain, or the host that runs it does not answer. The message names
+	each host that has answered, and lists the domains that are visible to this node.
 
 *Permission denied*
 	The groups in fence_virt.conf do not allow this node to act on the domain.

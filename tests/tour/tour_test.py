@@ -70,7 +70,7 @@ class InAPipe(unittest.TestCase):
         self.assertAlmostEqual(self.check("Disconnect the network", events, "OK", "Started server4"), 3.5, delta=0.5)
 
     def test_nothing_starts_without_fencing(self):
-        self.check("Make fencing impossible", ["server4  .*failed"], "UNKNOWN", "UNKNOWN server4")
+        self.check("Make fencing impossible", ["server4  .*failed"], "DOWN", "UNKNOWN server4")
         self.assertNotIn("VIP started", self.scenes["Make fencing impossible"])
 
     def test_a_confirmation_starts_the_group(self):

@@ -95,7 +95,9 @@ Outcome<void> trial_result(Shell& shell, const Outcome<std::vector<TrialFinding>
     shell.warn(formatted("{} was not tested on {}: {}", device.id, config.node_name(finding.node),
                          escape_line(finding.said, 300)));
   }
-  auto failed = worst_of(*findings, config, device, for_commit);
+  const auto view = shell.view();
+  auto failed =
+      worst_of(*findings, config, device, for_commit, view ? proven_hosts(**view, device) : std::vector<NodeHost>{});
   if (!failed) return {};
   return failure(with_host_command(shell, config, device, std::move(*failed)));
 }

@@ -230,6 +230,7 @@ Outcome<Exit> stonith_status(Shell& shell, const Invocation& call) {
       }
     }
   }
+  shell.out(hosts_text(model));
   const std::string levels = levels_text(view->effective);
   if (!levels.empty()) shell.out("\nFencing Levels:\n" + levels);
   return Exit::ok;

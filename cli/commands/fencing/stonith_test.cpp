@@ -113,7 +113,7 @@ Outcome<Exit> stonith_test(Shell& shell, const Invocation& call) {
   std::vector<Tried> all;
   for (const FenceDevice* device : devices) {
     auto findings = DUET_TRY(ask_nodes(shell, call, *device));
-    auto failed = worst_of(findings, config, *device, false);
+    auto failed = worst_of(findings, config, *device, false, proven_hosts(*view, *device));
     if (failed) failed = with_host_command(shell, config, *device, std::move(*failed));
     all.push_back({*device, std::move(findings), std::move(failed)});
   }

@@ -117,6 +117,8 @@ constexpr auto phrases = std::to_array<std::string_view>({
     "{the cause is gone|the target has rebooted|the target has rebooted and must be fenced again}",
     "the power-off of {name} {failed|was not confirmed}",
     "no power state of {name}",
+    "the host {address} of {name} does not answer",
+    "an administrator has confirmed that it is off",
     "{it did not answer a test|unfencing failed, so no resource starts on this node}",
     "duet-execd was lost while the agent ran",
     "the device answers neither the power-off nor a status query",
@@ -130,6 +132,7 @@ constexpr auto phrases = std::to_array<std::string_view>({
     "Unable to connect to the host {address} on TCP port {n}",
     "The host {address} {rejected the request|reported a failure; see its log for the reason.}",
     "The host {address} received the request and called back to TCP port {n}",
+    "The host {address} knows no domain \"{word}\", or its groups hide it from this node.",
     "The host has a different key: compare the fingerprints and copy the key file again.",
     // Incidents and moves.
     "{name} {on|stopped on} {name}",

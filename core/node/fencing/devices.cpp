@@ -58,7 +58,8 @@ RunFenceAgent check_call(const ClusterConfig& config, const ClusterState& state,
 void DeviceMonitor::load(StateWriter& writer, const StoreImage& stored) {
   for (const ObjectId& device : stored.verified_devices) {
     const bool exists = config_.committed().device(device) != nullptr;
-    const bool is_record = RefutedDevices::is_record(device) || LearntDelay::is_record(device);
+    const bool is_record =
+        RefutedDevices::is_record(device) || LearntDelay::is_record(device) || KnownHosts::is_record(device);
     if (exists || !is_record) stored_verified_.insert(device);
     if (exists) writer.verify_device(device);
   }
@@ -220,7 +221,13 @@ void DeviceMonitor::check_ended(const FenceDevice& config, Device& device, const
     return;
   }
   const ObjectId& id = config.id;
-  const auto fault = fault_of(config, ended.outcome);
+  OpOutcome outcome = ended.outcome;
+  if (exited_with(outcome, 0)) {
+    hosts_.passed(id);
+  } else if (!hosts_.of_peer(id).address.empty()) {
+    outcome.reason = hosts_.failed(id, agent_failure_text(outcome));
+  }
+  const auto fault = fault_of(config, outcome);
   const bool healthy = !fault;
   device.checked = now();
   device.retry = healthy ? Duration{0} : std::max(2 * device.retry, check_again_first);
@@ -281,12 +288,15 @@ void DeviceMonitor::send_reports() {
       device.reported = false;
       plugs_.ask_again(id);  // a test or the peer may have found it out
     }
+    if (const auto host = hosts_.of_peer(id); std::exchange(device.host, host) != host) device.reported = false;
     if (device.reported || device.listing || !device.health.known) continue;
     if (config_.committed().device(id) == nullptr) continue;  // an emergency override does not concern the peer yet
     DeviceReport report{
         id, {device.health.healthy, device.fingerprint, device.health.detail, {}}, age_ms(now(), device.checked)};
     report.awaits_status = device.verdict.awaits_status;
     report.fault = device.verdict.fault;
+    report.host = device.host.address;
+    report.host_is_silent = device.host.silent;
     report.seen.refuted = device.refuted && device.health.healthy;
     if (device.listed) report.seen.listed.emplace(device.listed->begin(), device.listed->end());
     device.reported = channel_.send(std::move(report));
@@ -298,6 +308,7 @@ void DeviceMonitor::apply(StateWriter& writer, NodeId sender, const DeviceReport
   const auto own = devices_.find(report.device);
   const bool same = own != devices_.end() && own->second.fingerprint == report.seen.fingerprint;
   if (same && report.seen.refuted) refuted_.refute(report.device);
+  if (sender != self()) hosts_.reported(report.device, {report.host, report.host_is_silent});
   writer.note_device_seen(report.device, sender, report.seen);
   reports_[{report.device, sender}] = {now() - report.age_ms * 1ms, {report.awaits_status, report.fault}};
   if (report.seen.listed) plugs_.read_levels();

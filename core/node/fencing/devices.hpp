@@ -17,14 +17,16 @@ namespace duet::node {
 
 class DeviceMonitor : public Component {
  public:
-  DeviceMonitor(Services& services, const AgentCatalog& agents, RefutedDevices& refuted, PlugCheck& plugs)
+  DeviceMonitor(Services& services, const AgentCatalog& agents, RefutedDevices& refuted, PlugCheck& plugs,
+                KnownHosts& hosts)
       : Component{services},
         fencer_{services.fencer},
         unfencer_{services.unfencer},
         runs_{services.fence_runs},
         agents_{agents},
         refuted_{refuted},
-        plugs_{plugs} {}
+        plugs_{plugs},
+        hosts_{hosts} {}
 
   void load(StateWriter& writer, const StoreImage& stored);
   void poll();
@@ -60,6 +62,7 @@ class DeviceMonitor : public Component {
     std::optional<std::set<NodeId>> listed = {};  ///< the nodes whose plugs the device has listed
     bool reported = false;                        ///< `health` was sent in the current epoch
     bool refuted = false;                         ///< as last reported
+    KnownHosts::Host host = {};                   ///< likewise
     std::string order_fault = {};                 ///< why a power-off or a test has failed since the last check
     PlugVerdict verdict = {};                     ///< includes `order_fault`
   };
@@ -85,6 +88,7 @@ class DeviceMonitor : public Component {
   const AgentCatalog& agents_;
   RefutedDevices& refuted_;
   PlugCheck& plugs_;
+  KnownHosts& hosts_;
   std::map<ObjectId, Device> devices_;  ///< of the effective configuration
   std::map<std::pair<ObjectId, NodeId>, Reported> reports_;
   std::set<ObjectId> stored_verified_;  ///< in the ledger, or in the write queue

@@ -54,6 +54,10 @@ class EvidenceLog : public Component {
   void poll_refused();
 
   [[nodiscard]] bool is_pending() const { return pending_.has_value(); }
+  /// Whether an administrator's word that the peer is off is being stored.
+  [[nodiscard]] bool is_confirming() const {
+    return pending_ && pending_->evidence.kind == EvidenceKind::administrator;
+  }
   /// Whether the fencing of the peer would have opened a solo epoch, had the disk taken the record.
   [[nodiscard]] bool lacks_solo_record() const;
   [[nodiscard]] std::optional<Instant> retry_at() const { return retry_at_; }

@@ -104,18 +104,20 @@ bool PlugCheck::is_asking(const ObjectId& device) const {
 
 void PlugCheck::on_fence_agent_ended(const RunEnded& ended) {
   for (auto& [id, outlet] : outlets_) {
-    if (outlet.run == ended.run) return read(outlet, ended.outcome);
+    if (outlet.run == ended.run) return read(outlet, ended);
   }
 }
 
-void PlugCheck::read(Outlet& outlet, const OpOutcome& outcome) {
+void PlugCheck::read(Outlet& outlet, const RunEnded& ended) {
+  const OpOutcome& outcome = ended.outcome;
   const bool on = exited_with(outcome, status_on);
   const bool off = exited_with(outcome, status_off);
   outlet.run = 0;
   outlet.wanted = false;
   outlet.ended = now();
   outlet.pause = on ? Duration{0} : std::clamp(2 * outlet.pause, plug_pause_first, plug_pause_max);
-  outlet.error = on || off ? "" : agent_failure_text(outcome);
+  outlet.error = on || off ? "" : hosts_.failed(outlet.step.device, agent_failure_text(outcome));
+  if (on) hosts_.said_on(outlet.step.device, ended.output);
   if (on) refuted_.said_on(outlet.step, boot_);
   if (!off) return outlet.off.reset();
   if (!outlet.off) {

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "core/node/fencing/known_hosts.hpp"
 #include "core/node/fencing/refuted_devices.hpp"
 
 namespace duet::node {
@@ -23,12 +24,13 @@ struct PlugVerdict {
 /// DeviceMonitor decides when a device is free for a query, because some devices have only one session.
 class PlugCheck : public Component {
  public:
-  PlugCheck(Services& services, Heartbeat& heartbeat, RefutedDevices& refuted)
+  PlugCheck(Services& services, Heartbeat& heartbeat, RefutedDevices& refuted, KnownHosts& hosts)
       : Component{services},
         fencer_{services.fencer},
         runs_{services.fence_runs},
         heartbeat_{heartbeat},
-        refuted_{refuted} {}
+        refuted_{refuted},
+        hosts_{hosts} {}
 
   void poll();
   /// Call when a device's list of machines or an agent's metadata may have changed.
@@ -68,13 +70,14 @@ class PlugCheck : public Component {
   [[nodiscard]] const DeviceStep* stale_step(const ObjectId& device) const;
   [[nodiscard]] std::optional<Instant> off_since(const DeviceLevel& level) const;
   void cancel(Outlet& outlet);
-  void read(Outlet& outlet, const OpOutcome& outcome);
+  void read(Outlet& outlet, const RunEnded& ended);
   void judge(const DeviceLevel& level);
 
   Fencer& fencer_;
   FenceRuns& runs_;
   Heartbeat& heartbeat_;
   RefutedDevices& refuted_;
+  KnownHosts& hosts_;
   BootId boot_;  ///< the peer's boot, to which all answers apply
   std::string peer_name_;
   bool is_member_ = false;

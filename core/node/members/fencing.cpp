@@ -30,7 +30,10 @@ void FenceController::poll(NodeId target) {
   fencer_.want(cause, levels, clock);
   common_host_.poll(target);
   for (ExecRequest& request : fencer_.advance(clock, runs_.counter())) execute(target, std::move(request));
-  for (const FencerNote& note : fencer_.take_notes()) report(note);
+  for (FencerNote& note : fencer_.take_notes()) {
+    reword(note);
+    report(note);
+  }
   if (const auto next = fencer_.next_wakeup(); next) step_.wake_at(*next);
   facts_.wake_for_causes(target);
 }
@@ -81,6 +84,13 @@ FenceEvent FenceController::history_event(const FencerNote& note, FenceOutcome o
           .attempts = note.attempt,
           .unix_ms = step_.wall().unix_ms,
           .verified = note.verified ? off : Verified::nothing};
+}
+
+/// The fencer knows neither the target's host, nor why its cause has gone.
+void FenceController::reword(FencerNote& note) {
+  hosts_.read(note);
+  if (note.kind == FencerNote::Kind::cancelled && evidence_.is_confirming())
+    note.text = "an administrator has confirmed that it is off";
 }
 
 void FenceController::report(const FencerNote& note) {

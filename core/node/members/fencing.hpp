@@ -12,7 +12,8 @@ namespace duet::node {
 class FenceController : public Component {
  public:
   FenceController(Services& services, FenceHistory& history, EvidenceLog& evidence, DeviceMonitor& devices,
-                  CommonHostCheck& common_host, const SbdGuard& sbd, FenceFacts& facts, LearntDelay& delay)
+                  CommonHostCheck& common_host, const SbdGuard& sbd, FenceFacts& facts, LearntDelay& delay,
+                  KnownHosts& hosts)
       : Component{services},
         fencer_{services.fencer},
         runs_{services.fence_runs},
@@ -22,7 +23,8 @@ class FenceController : public Component {
         common_host_{common_host},
         sbd_{sbd},
         facts_{facts},
-        delay_{delay} {}
+        delay_{delay},
+        hosts_{hosts} {}
 
   void poll(NodeId target);
   [[nodiscard]] bool agent_may_still_strike() const { return agent_unsupervised_; }
@@ -43,6 +45,7 @@ class FenceController : public Component {
   void execute(NodeId target, ExecRequest request);
   void fail_call(std::uint64_t run, std::string why);
   void record_evidence(NodeId target);
+  void reword(FencerNote& note);
   void report(const FencerNote& note);
   void note_off_time(const FencerNote& note);
   [[nodiscard]] FenceEvent history_event(const FencerNote& note, FenceOutcome outcome) const;
@@ -56,6 +59,7 @@ class FenceController : public Component {
   const SbdGuard& sbd_;
   FenceFacts& facts_;
   LearntDelay& delay_;
+  KnownHosts& hosts_;
   std::optional<SbdWait> sbd_wait_;
   std::uint64_t sbd_run_ = 0;        ///< the last call that sent a message through sbd
   bool agent_unsupervised_ = false;  ///< duet-execd exited during a fencing; only its successor kills the agent

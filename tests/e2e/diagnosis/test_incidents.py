@@ -103,7 +103,7 @@ def _blocked_corosync_port(c):
 
 OFF = Truth("WARNING", "OFFLINE", claims=("silent node",), fenced=True)
 NO_DEVICE = Truth("WARNING", device_works=False, claims=("silent host",), cause=SILENT_HOST)
-UNFENCED = Truth("UNKNOWN", "UNCLEAN", device_works=False, cause="could not be fenced")
+UNFENCED = Truth("DOWN", "UNCLEAN", device_works=False, cause="could not be fenced")
 
 # name: (faults, what server4 says meanwhile, whether server1 has been fenced when it returns)
 LOSSES = {

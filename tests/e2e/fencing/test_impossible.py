@@ -45,10 +45,10 @@ def test_nothing_is_taken_over_and_status_tells_why(c):
     expect(not seen.served(), "something was served without fencing")
     _nothing_taken_over(c)
     status = c.status("server4")
-    expect(status["health"]["state"] == "unknown", f"health is {status['health']}")
+    expect(status["health"]["state"] == "down", f"health is {status['health']}")
     expect(c.node_state("server1", status=status)["unclean"], "server1 is not shown as unclean")
     text = c.duet("server4", "status").stdout
-    for words in ("Health: UNKNOWN", "Node server1: UNCLEAN (offline)", "Pending Fencing Actions:", "UNKNOWN server1"):
+    for words in ("Health: DOWN", "Node server1: UNCLEAN (offline)", "Pending Fencing Actions:", "UNKNOWN server1"):
         expect(words in text, f"status does not say '{words}':\n{text}")
     why = c.duet("server4", "why hagroup", check=False)
     said = why.stdout + why.stderr

@@ -9,7 +9,7 @@ import time
 from harness import bmc, links, outage, race
 from harness.runner import expect, figure
 from harness.watch import Watch
-from lab import fencehost
+from lab import fencehost, web
 from lab.settings import VIP
 
 
@@ -71,13 +71,89 @@ def test_a_dead_host_blocks_as_predicted(c):
     c.ready("server1")
 
 
-def test_a_silent_host_shows_in_the_health(c):
-    """One host's fence daemon ends while the other still answers: the node that depends on it says so."""
+def _hosts(c, node):
+    """The address of each node's host, as far as `node` knows it."""
+    return {one["name"]: one.get("host", {}).get("address") for one in c.status(node)["nodes"]}
+
+
+def _silence_of_hv1(c):
+    """Waits until both nodes know both hosts. Returns the words for the silence of server1's."""
+    c.wait(lambda: all(_hosts(c, "server1").values()) and _hosts(c, "server1") == _hosts(c, "server4"), 20,
+           "both nodes know both hosts", 0.3)
+    hosts = _hosts(c, "server4")
+    expect(hosts["server1"] != hosts["server4"], f"one host: {hosts}")
+    listed = c.duet("server4", "stonith status").stdout + c.duet("server4", "doctor fence -v").stdout
+    for name, address in hosts.items():
+        expect(f"{name} runs on {address}" in listed and f"{name} runs on the host {address}" in listed, listed)
+    return f"the host {hosts['server1']} of server1 does not answer"
+
+
+def _expect_named(c, node, silence):
+    for words in ("status", "status --check", "why health", "why server1", "why vmfence", "stonith status",
+                  "stonith test", "doctor", "doctor fence"):
+        done = c.duet(node, words, check=False)
+        said = done.stdout + done.stderr
+        lines = said.splitlines() if words == "stonith test" else said.splitlines()[:2]
+        expect(any(silence in line for line in lines), f"{words} on {node} does not begin with the host:\n{said}")
+        blame = [word for word in ("knows no domain", "has no VM", "pcmk_host_map", "<hidden") if word in said]
+        expect(not blame, f"{words} on {node} says {blame}:\n{said}")
+
+
+def test_a_dead_host_calls_for_a_person(c):
+    """The active node's host dies. Every output names it, also after a restart of duetd. Alerts, the page and the
+    check say what a person must do, and that ends the wait."""
     c.ready("server1")
+    c.pair()
+    web.enable(c.lab)
+    silence = _silence_of_hv1(c)
+    for node in c.nodes.values():
+        node.write("/usr/local/bin/tell", '#!/bin/sh\necho "$DUET_alert_text" >>"$HOME/told"\n', 0o755)
+    c.duet("server1", "alert create id=tell path=/usr/local/bin/tell")
+    c.duet("server1", "alert test")
+    call = (f"{silence}; hagroup waits for an administrator, because server1 could not be fenced; make sure that "
+            "server1 is off, and not just cut off with its host; then: duet stonith confirm server1")
+
+    def is_critical():
+        done = c.duet("server4", "status --check", check=False)
+        return done.returncode == 2 and done.stdout.startswith(f"DUET CRITICAL - {call} |")
+
+    def told():
+        return c.sh("server4", "cat /var/lib/duet-alert/told")
+    c.lab.hosts()["hv1"].cut_power()
+    c.wait(is_critical, 40, "the check is CRITICAL", 0.5)
+    c.wait(lambda: f"health is DOWN: {call}" in told(), 20, "the alert", 0.5)
+    expect(f"fencing failed: {silence}; retrying; {call}" in told() and "<hidden" not in told(), told())
+    for path, words in (("/healthz", f"DUET CRITICAL - {call}"), ("/", f"<p>Action is needed: {call}</p>")):
+        page = c.sh("server4", f"curl -s -m 10 http://127.0.0.1:{web.PORT}{path}")
+        expect(words in page and "knows no domain" not in page, f"{path}: {page}")
+    _expect_named(c, "server4", silence)
+
+    before = c.sh("server4", "systemctl show -P MainPID duetd")
+    c.sh("server4", "systemctl kill -s KILL duetd")
+    c.wait(lambda: c.sh("server4", "systemctl show -P MainPID duetd") not in ("0", before), 20, "a new duetd", 0.3)
+    c.wait(is_critical, 90, "the new duetd names the host", 0.5)
+
+    c.duet("server4", "stonith confirm server1 --yes")
+    c.wait_served("server4", 30)
+    said = c.duet("server4", "events").stdout + c.duet("server4", "stonith history").stdout
+    expect("cancelled: an administrator has confirmed" in said and "an administrator later confirmed" in said, said)
+    expect("the cause is gone" not in said and "a later attempt" not in said, said)
+    expect(c.duet("server4", "status --check", check=False).returncode == 1, c.text_status("server4"))
+
+
+test_a_dead_host_calls_for_a_person.fresh = True
+
+
+def test_a_silent_host_shows_in_the_health(c):
+    """One host's fence daemon ends while the other still answers: both nodes name the silent one."""
+    c.ready("server1")
+    silence = _silence_of_hv1(c)
     fencehost.stop(c.journal, c.server1.host)
     c.wait(lambda: c.status("server1")["health"]["state"] == "warning", 45, "a warning", 1)
     health = json.dumps(c.status("server1")["health"])
-    expect("knows no domain" in health and "Node1" in health, health)
+    expect("fence_host_silent" in health, health)
+    for name in c.nodes:
+        _expect_named(c, name, silence)
     fencehost.start(c.lab.settings, c.journal)
     c.wait_settled(45)
 
@@ -202,7 +278,7 @@ test_races_with_slow_controllers.fresh = test_switch_outage.fresh = test_outage_
 
 for test in (test_init_and_keys, test_a_dead_host_blocks_as_predicted, test_a_silent_host_shows_in_the_health,
              test_the_second_level_takes_over, test_races_with_slow_controllers, test_switch_outage,
-             test_outage_during_an_order):
+             test_outage_during_an_order, test_a_dead_host_calls_for_a_person):
     test.two_hosts = test.slow = True
 
 

@@ -135,6 +135,45 @@ TEST_CASE("doctor and simulate: a host takes its fence device with it", "[cli][d
   CHECK(pair.run("simulate --host-down server1").code == 1);
 }
 
+TEST_CASE("doctor: a silent host is no reason to change a device that has worked", "[cli][doctor]") {
+  Patients pair;
+  pair.daemon.view.hosts = {{server4, "vmfence", "10.0.0.4", false}};
+  const auto [fault, said] = GENERATE(table<TrialFault, std::string>(
+      {{TrialFault::no_power_state, "Operation failed\nThe host 10.0.0.1 knows no domain \"Node4\", or its groups\n"},
+       {TrialFault::no_power_state, "Timed out waiting for response\nNo host called back within 4 s.\n"},
+       {TrialFault::unknown_plug, "Node1"}}));
+  pair.daemon.trial = {{server1, fault, "server4", "Node4", said}};
+  for (const char* command : {"doctor fence", "stonith test"}) {
+    const auto done = pair.run(command);
+    CHECK_THAT(done.out + done.err, Catch::Contains("vmfence: the host 10.0.0.4 of server4 does not answer") &&
+                                        !Catch::Contains("pcmk_host_map") && !Catch::Contains("callback_port"));
+  }
+  CHECK_THAT(pair.run("doctor fence -v").out, Catch::Contains("server4 was last seen on the host 10.0.0.4"));
+  CHECK_THAT(pair.run("stonith update vmfence ipport=1300").err, !Catch::Contains("10.0.0.4"));
+
+  pair.daemon.view.hosts.front().silent = true;
+  pair.ill = [](std::vector<NodeOutcome>& nodes) { nodes[0].facts->names[0].addresses = {"127.0.1.1"}; };
+  CHECK(nlohmann::json::parse(pair.run("doctor --output-format=json").out)["checks"][0]["code"] == "fence_host_silent");
+}
+
+TEST_CASE("doctor: a host that answers and lacks the machine is not called silent", "[cli][doctor]") {
+  Patients pair;
+  pair.daemon.view.hosts = {{server4, "vmfence", "10.0.0.4", false}};
+  pair.daemon.trial = {{server1, TrialFault::no_power_state, "server4", "Node4",
+                        "The host 10.0.0.1 knows no domain \"Node4\". The host 10.0.0.4 says the same.\n"}};
+  CHECK_THAT(pair.run("doctor fence").out, Catch::Contains("has no VM 'Node4'") && !Catch::Contains("of server4 does"));
+}
+
+TEST_CASE("stonith history: a confirmation is not called an attempt", "[cli][stonith]") {
+  FakeDaemon daemon;
+  daemon.view = states().at("dead-host")();
+  FenceEvent confirmed = daemon.view.state.fencing.front();
+  confirmed.outcome = FenceOutcome::succeeded;
+  confirmed.manual = true;
+  daemon.view.state.fencing.push_back(confirmed);
+  CHECK_THAT(duet(daemon, "stonith history").out, Catch::Contains("(an administrator later confirmed that it is off)"));
+}
+
 TEST_CASE("doctor: a power-off by the other node that took too long for the delay", "[cli][doctor]") {
   Patients pair;
   pair.events_of_peer.items = {{.number = 1,

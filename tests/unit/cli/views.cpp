@@ -79,6 +79,16 @@ ClusterView down_unfenced() {
   view.state.fencing = {fence_event(server1, server4, FenceOutcome::pending, 8'000, "")};
   return view;
 }
+ClusterView dead_host() {
+  const std::string error = "the host 192.168.122.1 of server1 does not answer";
+  ClusterView view = seen_by_survivor();
+  view.fencing = {progress(3, "retry", error, 12'000)};
+  view.fencing.front().has_failed = true;
+  view.state.fencing = {fence_event(server1, server4, FenceOutcome::failed, 8'000, error)};
+  view.devices = {{"vmfence", server4, true, false, "the power-off of server1 failed: " + error, 8'000}};
+  view.hosts = {{server1, "vmfence", "192.168.122.1", true}, {server4, "vmfence", "192.168.122.4", false}};
+  return view;
+}
 ClusterView fencing_first_try() {
   ClusterView view = seen_by_survivor();
   view.fencing = {progress(0, "power-off requested through vmfence, no answer yet", "", 0)};
@@ -358,6 +368,7 @@ const std::map<std::string, std::function<ClusterView()>>& states() {
       {"empty", empty_view},
       {"healthy", tutorial_view},
       {"down-unfenced", down_unfenced},
+      {"dead-host", dead_host},
       {"fencing-first-try", fencing_first_try},
       {"took-over", took_over},
       {"no-device", no_device},

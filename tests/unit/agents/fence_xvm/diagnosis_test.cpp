@@ -4,6 +4,7 @@
 
 #include <set>
 
+#include "core/xvm/host_address.hpp"
 #include "tests/catch.hpp"
 
 using namespace duet;
@@ -108,6 +109,14 @@ TEST_CASE("fence_xvm diagnosis: unknown answers are shown as the original does",
   CHECK(text(explain_answer(answered(254), options())) == "Unknown response (-2)\n");
   CHECK(text(explain_answer(answered(127), options())) == "Unknown response (127)\n");
   CHECK(explain_answer(answered(3), options())[0] == "Permission denied");
+}
+
+TEST_CASE("fence_xvm diagnosis: duetd can tell which hosts have answered", "[xvm]") {
+  const std::string cause =
+      explain_unknown_domain(options(), {}, *net::parse_address("10.0.0.1"), {*net::parse_address("10.0.0.21")})[1];
+  CHECK(host_sign_in(cause, "10.0.0.1") == HostSign::lacks_machine);
+  CHECK(host_sign_in(cause, "10.0.0.21") == HostSign::lacks_machine);
+  CHECK(host_sign_in(cause, "10.0.0.2") == HostSign::others_answer);
 }
 
 TEST_CASE("fence_xvm diagnosis: names of others cannot write on the terminal", "[xvm]") {

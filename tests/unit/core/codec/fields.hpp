@@ -141,7 +141,7 @@ DUET_FIELDS(FailureExpired, 3);
 DUET_FIELDS(CleanLeave, 2);
 DUET_FIELDS(LeaveRecorded, 2);
 DUET_FIELDS(NodeLost, 2);
-DUET_FIELDS(DeviceReport, 5);
+DUET_FIELDS(DeviceReport, 7);
 DUET_FIELDS(TrialWanted, 2);
 DUET_FIELDS(TrialReport, 3);
 DUET_FIELDS(StreamMessage, 6);
@@ -189,14 +189,15 @@ DUET_FIELDS(ResourceHint, 3);
 DUET_FIELDS(GetCluster, 2);
 DUET_FIELDS(GetHistory, 3);
 DUET_FIELDS(IpcRequest, 2);
-DUET_FIELDS(FencingProgress, 6);
+DUET_FIELDS(FencingProgress, 7);
+DUET_FIELDS(NodeHost, 4);
 DUET_FIELDS(DeviceHealth, 6);
 DUET_FIELDS(Finding, 7);
 DUET_FIELDS(LinkFault, 4);
 DUET_FIELDS(RetryTime, 3);
 DUET_FIELDS(StopProgress, 4);
 DUET_FIELDS(DelayStatus, 5);
-DUET_FIELDS(ClusterView, 29);
+DUET_FIELDS(ClusterView, 30);
 DUET_FIELDS(HistoryItem, 6);
 DUET_FIELDS(HistoryReply, 2);
 DUET_FIELDS(GetEvents, 1);
@@ -297,7 +298,7 @@ DUET_FIELDS(SetupReply, 2);
 /// References to all fields. A wrong number in the list above does not compile here.
 template <class T>
 auto fields(const T& value) {
-  static_assert(field_count<T> >= 1 && field_count<T> <= 29, "not in the list above");
+  static_assert(field_count<T> >= 1 && field_count<T> <= 30, "not in the list above");
 #define DUET_TIE(count, ...)                 \
   if constexpr (field_count<T> == (count)) { \
     const auto& [__VA_ARGS__] = value;       \
@@ -332,6 +333,7 @@ auto fields(const T& value) {
   DUET_TIE(27, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y, z, aa)
   DUET_TIE(28, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y, z, aa, ab)
   DUET_TIE(29, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y, z, aa, ab, ac)
+  DUET_TIE(30, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y, z, aa, ab, ac, ad)
 #undef DUET_TIE
 }
 

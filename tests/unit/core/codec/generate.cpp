@@ -574,7 +574,7 @@ StreamMessage Generator::stream(std::size_t index) {
       out.body = JoinRefused{node(), text(), flip()};
       break;
     case 16:
-      out.body = DeviceReport{id(), device_seen(), milliseconds(), flip(), text()};
+      out.body = DeviceReport{id(), device_seen(), milliseconds(), flip(), text(), flip() ? "fd00::21" : "", flip()};
       break;
     case 17:
       out.body = TrialWanted{u64(), listed<FenceDevice>()};

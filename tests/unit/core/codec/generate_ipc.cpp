@@ -41,7 +41,8 @@ ClusterView Generator::view() {
   out.effective = flip() ? out.committed.config : config();
   out.overrides = list<AdminRequest>(2, [this] { return request(); });
   out.fencing = list<FencingProgress>(
-      2, [this] { return FencingProgress{node(), pick<CauseKind>(), text(), u32(), text(), milliseconds()}; });
+      2, [this] { return FencingProgress{node(), pick<CauseKind>(), text(), u32(), text(), milliseconds(), flip()}; });
+  out.hosts = list<NodeHost>(2, [this] { return NodeHost{node(), id(), "10.0.0.21", flip()}; });
   out.devices =
       list<DeviceHealth>(2, [this] { return DeviceHealth{id(), node(), flip(), flip(), text(), milliseconds()}; });
   const auto finding = [this] {

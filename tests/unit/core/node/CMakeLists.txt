@@ -12,6 +12,7 @@ duet_test(node_test LABEL unit
           config/provisional_standby_test.cpp config/request_table_test.cpp config/unconfirmed_test.cpp
           fencing/agent_catalog_test.cpp fencing/common_host_test.cpp fencing/devices_test.cpp
           fencing/dlm_requests_test.cpp fencing/evidence_test.cpp fencing/fence_history_test.cpp
+          fencing/known_hosts_test.cpp
           fencing/fencing_causes_test.cpp fencing/notices_test.cpp fencing/overdue_peer_test.cpp
           fencing/plug_check_test.cpp fencing/refuted_devices_test.cpp fencing/sbd_guard_test.cpp
           fencing/trials_test.cpp fencing/unfencing_test.cpp members/emergency_test.cpp members/fence_facts_test.cpp

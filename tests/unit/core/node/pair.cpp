@@ -315,6 +315,7 @@ void Pair::fence_now(NodeId id, const RunFenceAgent& call) {
   OpOutcome outcome;
   if (auto answer = device_answers(id, call); answer) {
     outcome.exit_code = answer->first;
+    if (answer->first == 1) outcome.reason = fence_error;
     return finish(id, call.run, outcome, std::move(answer->second));
   }
   const auto plug = call.parameters.find("plug");

@@ -107,6 +107,7 @@ class Pair {
   /// Exit code and output of a fence agent's call; without a value it is answered as `plugs` and `fence_works` say.
   std::function<std::optional<std::pair<int, std::string>>(NodeId, const RunFenceAgent&)> device_answers =
       [](NodeId, const RunFenceAgent&) { return std::nullopt; };
+  std::string fence_error;     ///< the reason of an exit code 1 from `device_answers`
   bool fence_is_slow = false;  ///< agents answer when answer_fencing() says so
   void answer_fencing();
   Duration power_off_takes{0};  ///< as its agent reports

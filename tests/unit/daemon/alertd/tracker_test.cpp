@@ -68,6 +68,23 @@ TEST_CASE("tracker: the survivor reports a failover once, and makes one summary 
         Lines{"server1 was fenced after 0.320s; hagroup started on server4 after 0.520s; health is WARNING"});
 }
 
+TEST_CASE("tracker: the failed fencing, the health and their summary each call for a person", "[alertd]") {
+  Tracked survivor{server4};
+  survivor.view = cli::test::states().at("dead-host")();
+  survivor.told.add(EventKind::node, server1, "", {EventAction::membership, EventResult::lost}, false);
+  survivor.told.add(EventKind::fencing, server1, "vmfence", {EventAction::fence, EventResult::failed, "no answer"});
+  survivor.run(100);
+  REQUIRE(survivor.each.size() == 3);
+  REQUIRE(survivor.summaries.size() == 1);
+  CHECK_THAT(survivor.each[2], Catch::StartsWith("health is DOWN: the host 192.168.122.1 of server1 does not answer"));
+  for (const std::string& text : {survivor.each[1], survivor.each[2], survivor.summaries[0]}) {
+    CHECK_THAT(text, Catch::Contains("hagroup waits for an administrator") &&
+                         Catch::Contains("make sure that server1 is off") &&
+                         Catch::Contains("duet stonith confirm server1"));
+    CHECK(text.find("stonith confirm") == text.rfind("stonith confirm"));
+  }
+}
+
 TEST_CASE("tracker: an operation is reported by its node, and health and summaries by the coordinator", "[alertd]") {
   Tracked coordinator{server1};
   Tracked other{server4};

@@ -199,6 +199,16 @@ TEST_CASE("webd: health fails only if a service is down or unknown; unknown path
   CHECK(visited.site.answer({"/api/events", true}).status == 400);
 }
 
+TEST_CASE("webd: the headline and /healthz call for a person", "[webd]") {
+  const std::string call =
+      "the host 192.168.122.1 of server1 does not answer; hagroup waits for an administrator, because server1 could "
+      "not be fenced; make sure that server1 is off, and not just cut off with its host; then: duet stonith confirm "
+      "server1";
+  Visited visited{"dead-host"};
+  CHECK_THAT(visited.get("/healthz", 503), Catch::StartsWith("DUET CRITICAL - " + call + " | "));
+  CHECK_THAT(visited.get("/"), Contains("DOWN</h2><p>Action is needed: " + call + "</p>"));
+}
+
 TEST_CASE("webd metrics: a failover counts once, and its duration when it is restored, however duetd's history changes",
           "[webd]") {
   Visited visited{"took-over"};

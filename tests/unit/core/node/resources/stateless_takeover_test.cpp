@@ -103,6 +103,8 @@ TEST_CASE_METHOD(StatelessPair, "stateless: an answer or an unsent question mean
   CHECK(node(other).questions > 10);
   CHECK(state(other).find("ip", other)->failures.empty());
   CHECK(says(Code::resource_unknown, hearing == Hearing::answered ? "still answers" : "cannot ask"));
+  CHECK(says(Code::fencing_needs_person, "db waits for an administrator"));
+  CHECK_FALSE(says(Code::fencing_needs_person, "web"));
   node(other).hears = Hearing::silent;
   advance(1500ms);
   CHECK(changes(other).empty() == (hearing == Hearing::answered));  // one silence does not outweigh an answer
