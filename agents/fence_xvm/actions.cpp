@@ -164,6 +164,10 @@ int Run::no_success_of_domain(const Outcome& outcome) {
 
 int Run::status() {
   const Outcome outcome = ask({Operation::status});
+  if (options_.turn && outcome.kind == Outcome::Kind::answered && is_about_turn(outcome.end.answer)) {
+    const int printed = print(concat("Status: ON, ", to_string(Answer{outcome.end.answer}), "\n"));
+    return printed == exit_ok ? outcome.end.answer : printed;
+  }
   if (is(outcome, Answer::success)) return print("Status: ON\n" + host_address_line(outcome));
   if (is(outcome, Answer::off)) {
     const int printed = print("Status: OFF\n" + host_name_line(outcome));

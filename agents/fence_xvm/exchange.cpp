@@ -324,6 +324,7 @@ void Exchange::serve(Connection& connection, Instant now) {
 
 bool Exchange::is_good(const SessionEnd& end) const {
   if (end.kind != SessionEnd::Kind::answered) return false;
+  if (question_.operation == Operation::status && options_.turn && is_about_turn(end.answer)) return true;
   if (question_.operation != Operation::list) return end.answer == static_cast<std::uint8_t>(Answer::success);
   return end.answer == static_cast<std::uint8_t>(Answer::list_follows) &&
          (question_.looking_for.empty() || knows_domain(end.hosts, question_.looking_for));
@@ -537,7 +538,8 @@ Request request_for(const AgentOptions& options, const Question& question, std::
                   .domain = needs_domain(options.action) && question.operation != Operation::list ? options.domain : "",
                   .seqno = seqno,
                   .names_run = options.auth != HashType::none,
-                  .report_hold = options.report_hold};
+                  .report_hold = options.report_hold,
+                  .turn = question.operation == Operation::status ? options.turn : std::nullopt};
   fill_random(request.random);
   return request;
 }

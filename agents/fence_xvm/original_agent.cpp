@@ -27,12 +27,13 @@ bool original_is_installed() {
          (theirs.st_dev != ours.st_dev || theirs.st_ino != ours.st_ino);
 }
 
-/// duetd adds report_hold for Duet's agent. The original's warning about it would hide the reason of a failure.
+/// duetd adds report_hold and turn for Duet's agent. The original's warning about them would hide the reason of a
+/// failure.
 std::string without_own_keys(std::string_view input) {
   std::string kept;
   while (!input.empty()) {
     const std::string_view line = input.substr(0, std::min(input.find('\n'), input.size() - 1) + 1);
-    if (!line.starts_with("report_hold=")) kept += line;
+    if (!line.starts_with("report_hold=") && !line.starts_with("turn=")) kept += line;
     input.remove_prefix(line.size());
   }
   return kept;

@@ -18,6 +18,7 @@ DUET_MESSAGE_AS(HandoverTurn, duet::Handover::Turn) {
   DUET_FIELD(after_timeout);
   DUET_FIELD(seen_since_loss);
   DUET_FIELD(agreed_delay_s);
+  DUET_FIELD(promised_outlet);
 }
 
 DUET_MESSAGE(Handover) {

@@ -146,6 +146,8 @@ DUET_MESSAGE(ClusterView) {
   DUET_FIELD(stops, as::List{limits::resources * limits::nodes});
   DUET_FIELD(job);
   DUET_FIELD(delay);
+  DUET_FIELD(own_turn, as::Choice{duet::TurnState::host_withholds});
+  DUET_FIELD(peer_turn, as::Choice{duet::TurnState::host_withholds});
   DUET_FIELD(outages, as::List{limits::resources + 1});
   DUET_FIELD(unequal_files, as::List{warnings_max}, as::Text{limits::name_length});
   DUET_FIELD(retries, as::List{limits::resources * limits::nodes});

@@ -64,6 +64,11 @@ DUET_MESSAGE(DelayReport) {
   DUET_FIELD(withdrawals_seen);
 }
 
+DUET_MESSAGE(TurnReport) {
+  DUET_FIELD(state, as::Choice{duet::TurnState::host_withholds});
+  DUET_FIELD(outlet);
+}
+
 DUET_MESSAGE(Tick) {
   DUET_FIELD(number);
   DUET_FIELD(digest_number);
@@ -80,6 +85,7 @@ DUET_MESSAGE(Tick) {
   DUET_FIELD(outages, as::List{duet::OutageRecord::per_tick});
   DUET_FIELD(joined_for_ms, as::Number{0, INT64_MAX});
   if (pass == Pass::take || value.delay != duet::DelayReport{}) DUET_FIELD(delay);
+  if (pass == Pass::take || value.turn != duet::TurnReport{}) DUET_FIELD(turn);
 }
 
 DUET_MESSAGE(ReportedOp) {

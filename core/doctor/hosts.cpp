@@ -12,6 +12,7 @@
 #include "core/fencing/off_time.hpp"
 #include "core/fencing/race.hpp"
 #include "core/fencing/trial.hpp"
+#include "core/fencing/turn_text.hpp"
 #include "core/message/cut_off.hpp"
 #include "core/message/silent_host.hpp"
 #include "core/model/config/fence_cover.hpp"
@@ -262,6 +263,9 @@ void check_hosts(const ClusterView& view, const FenceAgents& agents, const NodeH
   } else {
     if (hosts.are_separate()) report.passed(Area::fence, "", "the nodes run on different hosts");
     for (const Node& node : config.nodes) check_host_of(view, agents, node, report);
+  }
+  for (const Node& node : config.nodes) {
+    if (std::string text = turn_text(view, node.id); !text.empty()) report.passed(Area::fence, "", std::move(text));
   }
   if (!host_decides_alone(config, hosts)) return check_off_times(view, agents, events(), report);
   if (has_raised_delay(view)) note_learnt_delay(*view.delay, report);

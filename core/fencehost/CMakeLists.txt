@@ -4,4 +4,5 @@
 duet_library(fencehost LAYER 2
   SOURCES callback.cpp conf_tree.cpp host_config.cpp host_datagram.cpp host_service.cpp lanes.cpp notifier.cpp
           permissions.cpp power_wire.cpp replay_memory.cpp holds.cpp host_callers.cpp
+          turns.cpp
   DEPENDS base xvm)

@@ -172,6 +172,7 @@ void HostService::order(Instant now, CallId id, Call& call, Verb verb, Duration 
   Order order{call.order, verb, call.request.callback, call.request.domain, now, call.looked_up.uuid};
   if (verb == Verb::probe || verb == Verb::list) order.domain.clear();
   order.before_off = verb == Verb::lookup && call.verb != Verb::on;
+  order.for_turn = call.request.turn.has_value();
   commands_.emplace_back(AskHelper{std::move(order), changes_power(verb) ? std::optional{id} : std::nullopt});
 }
 
@@ -300,6 +301,12 @@ void HostService::conclude(Instant now, CallId id, Call& call, const Outcome& ou
   // Without the challenge, the request of a node that was powered off meanwhile might still be carried out.
   const bool arbitrates = rules_.sole_local_hypervisor && rules_.auth != xvm::HashType::none;
   if (call.verb == Verb::status && !monitor && !off && arbitrates) {
+    if (const auto question = call.request.turn) {
+      const xvm::Answer verdict = turns_.decide(outcome.uuid, outcome.run, *question, now);
+      if (question->kind == xvm::TurnQuestion::Kind::peer)
+        say(LogLevel::notice, describe_for(call.request) + ": " + std::string{to_string(verdict)});
+      return answer(now, id, one_byte(verdict));
+    }
     commands_.emplace_back(
         TellRunning{call.request.callback, {call.request.domain, outcome.uuid}, outcome.lane, outcome.cut_off});
   }

@@ -36,6 +36,7 @@
 #include "core/fencehost/permissions.hpp"
 #include "core/fencehost/power_wire.hpp"
 #include "core/fencehost/replay_memory.hpp"
+#include "core/fencehost/turns.hpp"
 #include "core/xvm/request.hpp"
 
 namespace duet::fencehost {
@@ -261,6 +262,7 @@ class HostService {
   const Permissions& permissions_;
   ReplayMemory memory_;
   Lanes lanes_;
+  Turns turns_;
   Backend backend_;
   HostCounters counters_;
   std::map<RunKey, Run> runs_;

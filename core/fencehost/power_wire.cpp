@@ -151,6 +151,7 @@ Bytes encode(const Order& order) {
   out.put_le(static_cast<std::uint64_t>(order.issued.since_origin().count()));
   put_text(out, order.uuid, xvm::domain_length_max);
   out.put_le(static_cast<std::uint8_t>(order.before_off));
+  out.put_le(static_cast<std::uint8_t>(order.for_turn));
   return out.take();
 }
 
@@ -167,6 +168,7 @@ Result<Order> decode_order(ByteView bytes) {
   order.issued = Instant{Duration{static_cast<std::int64_t>(in.number<std::uint64_t>())}};
   order.uuid = in.text(xvm::domain_length_max);
   order.before_off = in.one_of(false, true);
+  order.for_turn = in.one_of(false, true);
   DUET_TRY(in.end(what));
   return order;
 }
@@ -182,6 +184,8 @@ Bytes encode(const PowerReply& reply) {
                         put_text(out, outcome.text, power_text_max);
                         put_text(out, outcome.uuid, xvm::domain_length_max);
                         out.put_le(static_cast<std::uint8_t>(outcome.cut_off));
+                        out.put_le(static_cast<std::uint8_t>(outcome.run.has_value()));
+                        if (outcome.run) out.put_le(*outcome.run);
                       },
                       [&](const ListPart& part) {
                         DUET_INVARIANT(part.records.size() <= list_part_max);
@@ -229,6 +233,7 @@ Result<PowerReply> decode_power_reply(ByteView bytes) {
       outcome.text = in.text(power_text_max);
       outcome.uuid = in.text(xvm::domain_length_max);
       outcome.cut_off = in.one_of(false, true);
+      if (in.one_of(false, true)) outcome.run = in.number<std::uint32_t>();
       reply = std::move(outcome);
       break;
     }

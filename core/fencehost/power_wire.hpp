@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -46,6 +47,7 @@ struct Order {
   Instant issued{};         ///< boot-time clock of this machine, shared by both halves; an old order is not carried out
   std::string uuid{};       ///< off, on, reboot: what the look-up found. The name may be another domain's by now
   bool before_off = false;  ///< of lookup: off or reboot is to follow, so a hold is reported
+  bool for_turn = false;    ///< of status: a routine question, which does not show that the peer is missed
   friend bool operator==(const Order&, const Order&) = default;
 };
 
@@ -65,11 +67,12 @@ enum class OutcomeCode : std::uint8_t {
 struct Outcome {
   std::uint64_t id = 0;
   OutcomeCode code = OutcomeCode::failed;
-  std::uint32_t lane = 0;  ///< of lookup
-  std::uint8_t state = 0;  ///< of status: libvirt's domain state
-  std::string text{};      ///< for the log: what happened, or why not; may be empty
-  std::string uuid{};      ///< of lookup: the domain whose lane it is
-  bool cut_off = false;    ///< of status: see xvm::Notice
+  std::uint32_t lane = 0;                 ///< of lookup
+  std::uint8_t state = 0;                 ///< of status: libvirt's domain state
+  std::string text{};                     ///< for the log: what happened, or why not; may be empty
+  std::string uuid{};                     ///< of lookup: the domain whose lane it is
+  bool cut_off = false;                   ///< of status: see xvm::Notice
+  std::optional<std::uint32_t> run = {};  ///< of status: see Turns::decide()
   friend bool operator==(const Outcome&, const Outcome&) = default;
 };
 

@@ -109,6 +109,10 @@ std::optional<FenceRequest> Fencer::begun() const {
   return parts_->job && parts_->job->has_begun() ? std::optional{parts_->job->request()} : std::nullopt;
 }
 
+const FenceRequest* Fencer::wanted() const {
+  return parts_->job ? &parts_->job->request() : nullptr;
+}
+
 bool Fencer::backs_off() const {
   return parts_->job && parts_->job->backs_off();
 }

@@ -63,6 +63,8 @@ class Fencer {
   /// The request for which power has been switched already, or tried to be. The victim may leave the cluster in an
   /// orderly way because of it (libvirt ends a container by SIGTERM first): that takes no cause away.
   [[nodiscard]] std::optional<FenceRequest> begun() const;
+  /// The request that is being carried out, or waits; null if there is none.
+  [[nodiscard]] const FenceRequest* wanted() const;
   /// The last try has failed, and the next one has not begun.
   [[nodiscard]] bool backs_off() const;
   /// It waits for its turn, and would wait less if one host were known to arbitrate between the nodes.

@@ -83,18 +83,31 @@ void FenceJob::update(const FenceRequest& request, Instant now) {
   // An administrator who asks for "off" is answered by this job, too.
   if (request.cause == CauseKind::administrator && request.action == FenceAction::off) request_.action = request.action;
   const bool becomes_urgent = request.is_urgent() && request.cause != request_.cause;
-  const bool becomes_first = !has_begun() && peer_goes_first() && !lets_peer_go_first(request.race, now);
+  FenceRace by_slots = request.race;
+  by_slots.turn.reset();
+  const bool becomes_first = !has_begun() && peer_goes_first() && !lets_peer_go_first(by_slots, now);
+  const bool has_new_turn = request.race.turn != request_.race.turn;
   const bool is_lost_now = request.race.contest == Contest::loss && request_.race.contest < Contest::silence;
   request_.cause = request.cause;
   request_.why = request.why;
   request_.race = request.race;
   if (is_lost_now && !request.is_urgent()) limit_turn(now);
+  if (has_new_turn) follow_host_turn(now);
   if (!becomes_urgent && !becomes_first) return;
   request_.action = request.action;
   first_.race = request.race;
   turn_ = {After::wait, now};
   silence_.forget_devices();
   if (wait_.what() != For::back_off) wait_.end();
+}
+
+void FenceJob::follow_host_turn(Instant now) {
+  if (!request_.race.turn) first_.race.turn.reset();
+  const bool waits = wait_.what() == For::first_window || wait_.what() == For::own_slot;
+  if (!waits || window({After::wait, now}).rule != Window::Rule::turn) return;
+  turn_ = {After::wait, now};
+  wait_.end();
+  note(Kind::delay, "the host has given this node the turn: not waiting").delay = now - first_.raised;
 }
 
 void FenceJob::cancel(const std::string& why) {

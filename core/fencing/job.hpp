@@ -75,6 +75,7 @@ class FenceJob {
   [[nodiscard]] Window window(const Turn& turn) const;
   [[nodiscard]] bool peer_goes_first() const { return lets_peer_go_first(first_.race, first_.raised); }
   [[nodiscard]] bool asks_in_first_wait() const;
+  void follow_host_turn(Instant now);
   void announce_wait();
   [[nodiscard]] std::string wait_text() const;
   [[nodiscard]] std::string step_text() const;

@@ -62,6 +62,9 @@ struct FenceRace {
   bool was_paused = false;  ///< this node was paused between the peer's last heartbeat and the loss
   bool is_coordinator = false;
   Contest contest = Contest::none;
+  bool was_targeted = false;  ///< the peer had a reason to fence this node before the loss
+  bool has_promised = false;  ///< the peer may rely on it that this node uses slot 0 only with a turn from its host
+  std::optional<Instant> turn = {};  ///< when this node sent the newest request for which it got that turn
 };
 
 /// The length of one node's turn to fence. It includes the fence devices' own delays, which could otherwise make both

@@ -10,8 +10,6 @@ namespace duet {
 
 namespace {
 
-/// The favoured node's lead. Two corosyncs notice a loss up to 0.56 s apart with a token of 3 s.
-constexpr Duration head_start = 800ms;
 /// The longest that duet-virtd holds a request after a pause.
 constexpr Duration rejoin_hold = 10s;
 constexpr Duration hold_asked_again = 1s;
@@ -61,14 +59,16 @@ class Slots {
     }
     // A peer that has gone first gets a whole delay to show that it is back.
     if (goes_last()) return first_from(Rule::last, next(late() + round(), now + race_.delay));
+    if (const auto turn = in_turn(now)) return *turn;
     if (host_decides()) return behind_one_host();
     if (has_missed_own_slot()) return first_from(Rule::late, next(late(), now + race_.delay));
     const Rule role = !race_.favoured ? Rule::unsure : *race_.favoured ? Rule::favoured : Rule::not_favoured;
-    return first_from(role, start_of(own()));
+    return first_from(needs_turn() ? Rule::no_turn : role, start_of(own()));
   }
 
   /// The rest of the first slot, or the next slot of this node's id. The agent is started early by its own delay.
   [[nodiscard]] Window at_or_after(Instant ready) const {
+    if (const auto turn = in_turn(ready)) return *turn;
     const Instant open = ready + order_.agent_delay - window_length(race_);
     const Duration common = race_.devices.common;
     Instant start = start_of(own()) + common;
@@ -91,8 +91,21 @@ class Slots {
   }
 
  private:
+  /// A turn is a slot that begins when it was asked for. The order must keep to its window and to that of slot 0.
+  [[nodiscard]] std::optional<Window> in_turn(Instant ready) const {
+    if (!race_.turn || !exist() || goes_last() || is_late_at(order_.raised)) return std::nullopt;
+    if (order_.level_delay + order_.agent_delay > Duration{0}) return std::nullopt;
+    const Instant start = mutant::active("TN3")   ? origin()
+                          : mutant::active("TN4") ? *race_.turn
+                                                  : std::min(origin(), *race_.turn);
+    const Window window{Rule::turn, std::max(ready, *race_.turn), start + window_length(race_)};
+    return window.earliest <= *window.latest ? std::optional{window} : std::nullopt;
+  }
+  [[nodiscard]] bool needs_turn() const {
+    return race_.has_promised && race_.favoured == true && exist() && !mutant::active("TN5");
+  }
   [[nodiscard]] int own() const {
-    if (race_.favoured) return *race_.favoured ? 0 : 1;
+    if (race_.favoured && !needs_turn()) return *race_.favoured ? 0 : 1;
     return race_.has_lower_id ? 2 : 3;
   }
   /// A node that has not finished its first join has no claim to go first.
@@ -156,7 +169,7 @@ class Slots {
   }
   /// Behind a host that arbitrates, the slots are only a preference: 0.8 to 1 s.
   [[nodiscard]] Window behind_one_host() const {
-    const Duration wait = head_start + (own() - 1) * 100ms + own() * race_.devices.first;
+    const Duration wait = favoured_head_start + (own() - 1) * 100ms + own() * race_.devices.first;
     return {Rule::one_host, order_.raised + order_.level_delay + (order_.proof == RaceProof::cut_off ? 0s : wait)};
   }
 
@@ -239,7 +252,22 @@ std::optional<OrderDeadline> order_deadline(const FenceRace& race, const Window&
 
 bool lets_peer_go_first(const FenceRace& race, Instant now) {
   const Window::Rule rule = power_off_window(race, {.raised = now}).rule;
-  return rule != Window::Rule::uncontested && rule != Window::Rule::favoured;
+  return rule != Window::Rule::uncontested && rule != Window::Rule::favoured && rule != Window::Rule::turn;
+}
+
+bool may_take_peers_turn(const FenceRace& race, Instant now) {
+  if (race.contest != Contest::loss || !race.loss || !race.loss->after_timeout || obstacle_to_turns(race)) return false;
+  // A peer with another reason than the loss gives its order at any time, and without a turn.
+  if ((race.was_targeted || race.was_paused) && !mutant::active("TN6")) return false;
+  return now <= race.loss->reported + window_length(race) &&
+         power_off_window(race, {.raised = now}).rule == Window::Rule::not_favoured;
+}
+
+std::optional<TurnState> obstacle_to_turns(const FenceRace& race) {
+  if (race.delay_is_configured) return TurnState::delay_is_set;
+  if (race.devices.first + race.devices.later + race.devices.common > Duration{0})
+    return TurnState::devices_have_delays;
+  return race.delay_is_unsure ? std::optional{TurnState::delay_is_changing} : std::nullopt;
 }
 
 Duration longest_slot_wait(const FenceRace& race) {
@@ -253,6 +281,7 @@ const char* wait_reason(const FenceRace& race, Window::Rule rule) {
     return race.yields ? "the ring stalled while the preferred survivor was running"
                        : "this node was paused, so the preferred survivor goes first";
   }
+  if (rule == Window::Rule::no_turn) return "this node has no turn from its host, so the other node goes first";
   if (rule == Window::Rule::both_failed) return "the other node may be fencing this one";
   return race.favoured ? "the other node is the preferred survivor" : "the other node may be the preferred survivor";
 }

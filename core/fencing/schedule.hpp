@@ -4,14 +4,20 @@
 //
 //   slot, from the loss   0          1              2          3           4          5           6 ...
 //   belongs to            favoured   not favoured   lower id   higher id   lower id   higher id   lower id
+//
+// Once the favoured node has promised it, slot 0 belongs to the node that has the turn from the favoured one's host.
 #pragma once
 
 #include <cstdint>
 #include <optional>
 
 #include "core/fencing/race.hpp"
+#include "core/message/turn_report.hpp"
 
 namespace duet {
+
+/// The favoured node's lead. Two corosyncs notice a loss up to 0.56 s apart with a token of 3 s.
+inline constexpr Duration favoured_head_start = 800ms;
 
 /// The power-off that is to be scheduled.
 struct PowerOff {
@@ -42,6 +48,8 @@ struct Window {
     one_host,
     favoured,
     not_favoured,
+    turn,
+    no_turn,
     unsure,
     both_failed,
     late,
@@ -75,6 +83,12 @@ struct OrderDeadline {
 
 /// Whether a node whose cause arises now lets its peer go first.
 [[nodiscard]] bool lets_peer_go_first(const FenceRace& race, Instant now);
+
+/// Whether a node that is not favoured, and whose cause arises now, may ask its peer's host for the turn.
+[[nodiscard]] bool may_take_peers_turn(const FenceRace& race, Instant now);
+
+/// Turns need slots of an agreed length that Duet has chosen. Empty if these are.
+[[nodiscard]] std::optional<TurnState> obstacle_to_turns(const FenceRace& race);
 
 /// The time from the loss to the first slot of this node's id. No wait for a slot is longer.
 [[nodiscard]] Duration longest_slot_wait(const FenceRace& race);

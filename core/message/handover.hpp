@@ -19,7 +19,8 @@ struct Handover {
     Instant in_time_until;
     bool after_timeout = false;
     bool seen_since_loss = false;
-    std::uint32_t agreed_delay_s = 0;  ///< see LearntDelay; 0: none
+    std::uint32_t agreed_delay_s = 0;   ///< see LearntDelay; 0: none
+    std::uint64_t promised_outlet = 0;  ///< see HostTurn; 0: none
     friend bool operator==(const Turn&, const Turn&) = default;
   };
 

@@ -13,6 +13,7 @@
 #include "core/message/event_facts.hpp"
 #include "core/message/ledger.hpp"
 #include "core/message/planned_job.hpp"
+#include "core/message/turn_report.hpp"
 #include "core/model/state/state.hpp"
 
 namespace duet {
@@ -129,6 +130,8 @@ struct ClusterView {
   std::int64_t heartbeats_heard_ms = 0;         ///< the sum of all measured gaps
   std::optional<DelayStatus> delay = {};        ///< absent: no counted power-off needs more than the default
   std::vector<OutageRecord> outages = {};       ///< those that have no final record among the events yet
+  TurnState own_turn = TurnState::unknown;
+  TurnState peer_turn = TurnState::unknown;
 };
 
 struct HistoryItem {

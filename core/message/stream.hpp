@@ -11,6 +11,7 @@
 #include "core/base/bytes.hpp"
 #include "core/message/admin.hpp"
 #include "core/message/delay_report.hpp"
+#include "core/message/turn_report.hpp"
 #include "core/model/reports/outage_record.hpp"
 #include "core/model/state/state.hpp"
 
@@ -68,6 +69,7 @@ struct Tick {
   std::vector<OutageRecord> outages = {};  ///< for display; the receiver may have them already
   std::int64_t joined_for_ms = 0;          ///< for display: the time since the sender has joined; 0: not known
   DelayReport delay = {};
+  TurnReport turn = {};
 };
 
 /// What the executor of a node says it did with an operation.

@@ -97,6 +97,8 @@ ClusterView cluster_view(const Parts& parts, Instant now, WallTime wall) {
   view.job = services.events.running_job(now);
   view.unequal_files = unequal_files_in(view.state);
   view.delay = parts.base.delay.status();
+  view.own_turn = parts.members.host_turn.state();
+  view.peer_turn = parts.base.heartbeat.peer_turn().state;
   view.unsafe = parts.base.transport.findings();
   view.warnings = warnings_of(parts, view);
   return view;

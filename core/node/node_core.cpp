@@ -334,6 +334,7 @@ void NodeCore::Impl::poll_fencing() {
   fencing.power.poll();
   fencing.overdue.poll(*peer);
   members.fence_controller.poll(*peer);
+  members.host_turn.poll(*peer);
   // After the fencer, so that a health check makes way for a fencing that has just begun.
   fencing.devices.poll();
 }

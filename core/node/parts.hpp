@@ -9,6 +9,7 @@
 #include "core/node/config/lifetimes.hpp"
 #include "core/node/config/provisional_standby.hpp"
 #include "core/node/config/unconfirmed.hpp"
+#include "core/node/fencing/host_turn.hpp"
 #include "core/node/fencing/overdue_peer.hpp"
 #include "core/node/fencing/power_inquiry.hpp"
 #include "core/node/members/fencing.hpp"
@@ -138,6 +139,7 @@ struct MemberParts {
   FenceController fence_controller{services,        fencing.history,     fencing.evidence,
                                    fencing.devices, fencing.common_host, fencing.sbd,
                                    fence_facts,     base.delay,          fencing.outlets.hosts};
+  HostTurn host_turn{services, base.planner, base.heartbeat, base.turns, fencing.manual};
   Succession succession{services, base.turns, fencing.sbd, fencing.unfencing};
   LoneStart lone_start{services, fence_facts};
   EmergencyCommands emergency{services, fencing.evidence, fence_facts};

@@ -12,7 +12,7 @@ namespace duet::xvm {
 
 namespace {
 
-constexpr std::array<AgentParameter, 17> parameters{{
+constexpr std::array<AgentParameter, 18> parameters{{
     {"debug", 'd', false, "boolean", "", "Print debug output on standard error; give it twice or as 2 for more detail"},
     {"ip_family", 'i', true, "string", "auto", "IP family: auto, ipv4 or ipv6"},
     {"multicast_address", 'a', true, "string", "",
@@ -34,6 +34,7 @@ constexpr std::array<AgentParameter, 17> parameters{{
      "TCP port on which the host calls back (ipport if not set); 0 for any free port"},
     {"report_hold", 'R', false, "boolean", "0",
      "Exit with 4 instead of waiting while the host holds a power-off; duetd sets this itself"},
+    {turn_parameter, 0, true, "string", "", "With status: ask the host for the turn to fence; duetd sets this itself"},
 }};
 
 constexpr AgentParameter as_for_xvm(std::string_view name) {
@@ -41,7 +42,7 @@ constexpr AgentParameter as_for_xvm(std::string_view name) {
 }
 
 // ipaddr and vsock have no default here: their presence selects the mode.
-constexpr std::array<AgentParameter, 17> virt_parameters{{
+constexpr std::array<AgentParameter, 18> virt_parameters{{
     as_for_xvm("debug"),
     {"serial_device", 'D', true, "string", "/dev/ttyS1", "Serial device; needs the original fence_virt"},
     {"serial_params", 'P', true, "string", "115200,8N1", "Settings of the serial line; needs the original fence_virt"},
@@ -59,6 +60,7 @@ constexpr std::array<AgentParameter, 17> virt_parameters{{
     as_for_xvm("delay"),
     as_for_xvm("domain"),
     as_for_xvm("report_hold"),
+    as_for_xvm(turn_parameter),
 }};
 
 std::string quoted_option(std::string_view text) {
@@ -208,6 +210,12 @@ void Reader::set(std::string_view key, std::optional<std::string_view> value) {
   }
   if (!value) return error(concat(key, " has no value"));
   if (key == "ipaddr") return set_host(*value);
+  if (key == turn_parameter) {
+    options.turn = parse_turn_question(*value);
+    if (!options.turn)
+      error(concat("Invalid turn ", quoted_option(*value), ": it is ready:N, own:N or peer:N, in seconds"));
+    return;
+  }
   if (key == avoid_parameter) return set_avoided(*value);
   if (key == "serial_device" || key == "serial_params" || key == "channel_address") {
     return warn(concat(key, " has no effect with ipaddr"));

@@ -49,6 +49,7 @@ struct AgentOptions {
   std::string domain;
   bool use_uuid = false;
   bool report_hold = false;
+  std::optional<TurnQuestion> turn;
   std::vector<net::IpAddress> avoided;  ///< no request is sent from these
   Action action = Action::reboot;
   /// False only if hash and auth are both none: then no key is read.

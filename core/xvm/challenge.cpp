@@ -41,6 +41,12 @@ std::string_view to_string(Answer answer) {
       return "held";
     case Answer::rejoining:
       return "rejoining";
+    case Answer::turn_given:
+      return "turn given";
+    case Answer::turn_taken:
+      return "turn taken";
+    case Answer::turn_withheld:
+      return "turn withheld";
     case Answer::list_follows:
       return "list";
   }

@@ -27,10 +27,16 @@ enum class Answer : std::uint8_t {
   denied = 3,          ///< not permitted by the groups
   held = 4,            ///< to off and reboot, and only to Duet's agent: the host has paused the domain for a job
   rejoining = 5,       ///< in place of held, with report_hold: the pause is over, and both nodes may be running
+  turn_given = 6,      ///< to a TurnQuestion: the requester has the turn; to `ready`: it could have it
+  turn_taken = 7,      ///< the other node has it
+  turn_withheld = 8,   ///< the domain is paused for a job, or has not run here for long enough
   list_follows = 253,  ///< to list only
 };
-/// "success", "failure", "off", "denied", "held", "rejoining", "list".
+/// "success", "failure", "off", "denied", "held", "rejoining", "turn given", ..., "list".
 [[nodiscard]] std::string_view to_string(Answer answer);
+[[nodiscard]] constexpr bool is_about_turn(std::uint8_t answer) {
+  return Answer{answer} >= Answer::turn_given && Answer{answer} <= Answer::turn_withheld;
+}
 
 /// One run of an agent. The agents of a node use the same port one after the other, so a call-back for one that has
 /// given up can reach the next. Duet's programs therefore name the run in their challenges.

@@ -3,6 +3,7 @@
 #include "core/xvm/request.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/base/concat.hpp"
 #include "core/base/invariant.hpp"
@@ -19,12 +20,14 @@ constexpr std::size_t at_address_length = 2;
 constexpr std::size_t at_flags = 3;
 constexpr std::size_t at_domain = 4;
 constexpr std::size_t at_address = 68;
+constexpr std::size_t at_turn_seconds = 95;  // the last byte of the address, which no address uses
 constexpr std::size_t at_port = 96;
 constexpr std::size_t at_random = 98;
 constexpr std::size_t at_seqno = 104;
 constexpr std::size_t at_family = 108;
 constexpr std::size_t at_mac = 112;
 constexpr std::size_t domain_bytes = domain_length_max + 1;
+constexpr unsigned turn_kind_shift = 3;  // two bits of the flags
 constexpr std::uint8_t flag_report_hold = 0x04;
 constexpr std::uint8_t flag_names_run = 0x02;
 constexpr std::uint8_t flag_uuid = 1;
@@ -54,6 +57,10 @@ Datagram write_request(const Request& request, const Secret* secret, Reply reply
   out[at_flags] = request.uuid_flag ? flag_uuid : 0;
   if (request.names_run) out[at_flags] |= flag_names_run;
   if (request.report_hold) out[at_flags] |= flag_report_hold;
+  if (request.turn) {
+    out[at_flags] |= static_cast<std::uint8_t>(std::to_underlying(request.turn->kind) << turn_kind_shift);
+    out[at_turn_seconds] = request.turn->seconds;
+  }
   std::copy(request.domain.begin(), request.domain.end(), out.begin() + at_domain);
   put_le(out, at_seqno, request.seqno);
   if (reply == Reply::by_callback) {
@@ -84,6 +91,9 @@ Result<Request> read_request(ByteView datagram, Reply reply) {
   request.uuid_flag = (datagram[at_flags] & flag_uuid) != 0;
   request.names_run = (datagram[at_flags] & flag_names_run) != 0;
   request.report_hold = (datagram[at_flags] & flag_report_hold) != 0;
+  if (const int kind = datagram[at_flags] >> turn_kind_shift & 3; kind != 0 && datagram[at_turn_seconds] != 0) {
+    request.turn = TurnQuestion{static_cast<TurnQuestion::Kind>(kind), datagram[at_turn_seconds]};
+  }
 
   const ByteView domain = datagram.subspan(at_domain, domain_bytes);
   const auto end = std::find(domain.begin(), domain.end(), 0);

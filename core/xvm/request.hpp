@@ -13,6 +13,7 @@
 #include "core/base/ip_address.hpp"
 #include "core/base/result.hpp"
 #include "core/xvm/secret.hpp"
+#include "core/xvm/turn.hpp"
 
 namespace duet::xvm {
 
@@ -44,6 +45,7 @@ struct Request {
   std::uint32_t seqno = 0;                  ///< the same for all datagrams of one run of an agent
   bool names_run = false;                   ///< the agent's challenge will name this run: see name_run()
   bool report_hold = false;                 ///< Answer::held at once, instead of a wait for the end of the hold
+  std::optional<TurnQuestion> turn = {};    ///< with status
   friend bool operator==(const Request&, const Request&) = default;
 };
 

@@ -139,6 +139,7 @@ Outcome Power::find(Task& task) {
   found.lane = permissions_.lane_of(id);
   found.uuid = id.uuid;
   found.cut_off = order.verb == Verb::status && is_cut_off(task.domain);
+  if (task.domain.pause == virt::Pause::none) found.run = task.domain.id;
   apply_holds(task, found);
   return found;
 }
@@ -155,7 +156,7 @@ void Power::apply_holds(const Task& task, Outcome& found) {
   const std::lock_guard lock{mutex_};
   holds_.observe(found.uuid, activity, clock_.now());
   if (order.verb == Verb::status) {
-    holds_.asked(found.uuid, found.lane, order.source);
+    if (!order.for_turn) holds_.asked(found.uuid, found.lane, order.source);
     // A saved domain can continue its boot. "Off" would have it fenced at once, however long the token is.
     if (holds_.is_paused(found.uuid) && !mutant::active("HM9")) found.state = static_cast<std::uint8_t>(State::paused);
   }

@@ -79,6 +79,9 @@ Each option is followed by its key for standard input, and by its default in par
 	Exit with status 4 or 5 at once if *duet-virtd*(8) holds the power-off of a paused domain. *duetd*(8) sets this itself.
 	Without it, the agent waits until the hold ends, and fails if the domain has resumed.
 
+turn
+	Only on standard input, with status: ask *duet-virtd*(8) for the turn to fence. *duetd*(8) sets this itself.
+
 avoid_addresses
 	Only on standard input: send no request from these addresses, which are separated by commas. *duet cluster link
 	update* sets this for its test. A key that begins with this name continues the list.
@@ -111,6 +114,9 @@ Numbers are written as in C: 30, 0x1e, 036.
 
 *5*
 	With *report_hold*: the pause is over, and the host holds the power-off for up to 10 s more.
+
+*6*, *7*, *8*
+	With *turn*: the domain is on, and the turn is given, taken by the other node, or withheld.
 
 Any other status is an undefined response code from the host.
 

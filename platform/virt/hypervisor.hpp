@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -50,6 +51,7 @@ struct Domain {
   /// migrated looks like that, too.
   bool unexplained = false;
   Pause pause = Pause::none;
+  std::optional<std::uint32_t> id = {};  ///< libvirt's, while it is active and not the source of a post-copy migration
 };
 
 /// How much is asked of a domain. Whether it migrates is asked of its monitor, and a stuck one takes a while to

@@ -109,6 +109,9 @@ Result<void> read_state(const Connection& connection, virDomainPtr handle, const
   domain.unexplained = state == VIR_DOMAIN_SHUTOFF && reason == VIR_DOMAIN_SHUTOFF_UNKNOWN;
   const bool may_be_saved = domain.unexplained || (state == VIR_DOMAIN_SHUTOFF && reason == VIR_DOMAIN_SHUTOFF_SAVED);
   domain.pause = judge_pause(state, reason, job, may_be_saved && virDomainHasManagedSaveImage(handle, 0) == 1);
+  const bool runs_elsewhere = state == VIR_DOMAIN_PAUSED &&
+                              (reason == VIR_DOMAIN_PAUSED_POSTCOPY || reason == VIR_DOMAIN_PAUSED_POSTCOPY_FAILED);
+  domain.id = state == VIR_DOMAIN_SHUTOFF || runs_elsewhere ? std::nullopt : std::optional{virDomainGetID(handle)};
   domain.migration = Migration::unclear;
   if (state == VIR_DOMAIN_SHUTOFF) {
     domain.migration = Migration::none;

@@ -26,7 +26,7 @@ duet_test(sim_test LABEL sim
   DEPENDS sim)
 duet_link_optimised(PROGRAMS duet-sim sim_test
   LIBRARIES sim checker node node_members node_resources node_fencing node_config node_base node_services
-            state policy fencing executor replica codec model trace proto base)
+            state policy fencing fencehost executor replica codec model trace proto base)
 
 # A fixed slice on every build; `tools/test full` runs more.
 add_test(NAME sim.seeds COMMAND duet-sim --seeds 1..60 --self-check)
@@ -36,7 +36,8 @@ set_tests_properties(sim.clones PROPERTIES LABELS sim TIMEOUT 900)
 add_test(NAME sim.dlm COMMAND duet-sim --dlm --seeds 1..30 --self-check)
 set_tests_properties(sim.dlm PROPERTIES LABELS sim TIMEOUT 900)
 add_test(NAME sim.stateless COMMAND duet-sim --stateless --seeds 1..40 --self-check)
-set_tests_properties(sim.stateless PROPERTIES LABELS sim TIMEOUT 900)
+add_test(NAME sim.turns COMMAND duet-sim --turns --seeds 1..40 --self-check)
+set_tests_properties(sim.stateless sim.turns PROPERTIES LABELS sim TIMEOUT 900)
 # Plans that once showed a mistake, or that show a mutant.
 add_test(NAME sim.corpus COMMAND duet-sim --corpus "${CMAKE_CURRENT_SOURCE_DIR}/corpus")
 set_tests_properties(sim.corpus PROPERTIES LABELS sim TIMEOUT 900)

@@ -100,7 +100,13 @@ void World::apply_node_fault(const Fault& fault, SimNode& one, Rng& rng) {
   } else if (kind == "freeze" || kind == "job-pause") {
     one.pause();
     if (kind == "job-pause" && one.paused()) fence.holds().observe(index, fencehost::Activity::paused);
-    until_end_of(fault, [this, index] { node(index).resume(); });
+    until_end_of(fault, [this, index, migrates = kind == "job-pause" && fault.salt % 2 == 0] {
+      if (migrates) fence.holds().migrate(index);
+      node(index).resume();
+    });
+  } else if (kind == "turns-lost") {
+    fence.lose_turns(index, true);
+    until_end_of(fault, [this, index] { fence.lose_turns(index, false); });
   } else if (kind == "kill-duetd") {
     one.kill_duetd(fault.length);
   } else if (kind == "stop-duetd") {

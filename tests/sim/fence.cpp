@@ -61,6 +61,7 @@ SimFence::SimFence(Scheduler& scheduler, const Plan& plan, Recorder& recorder, P
       holds_{scheduler, plan},
       rng_{plan.seed, "fence"},
       routine_rng_{plan.seed, "plug checks"},
+      turn_rng_{plan.seed, "turn questions"},
       slow_off_{plan.ms("slow_off_ms")} {}
 
 void SimFence::request(int requester, const RunFenceAgent& run, Done done, const InAgent& in_agent) {
@@ -76,9 +77,13 @@ void SimFence::request(int requester, const RunFenceAgent& run, Done done, const
   request.routine = plug_checks_.erase({request.requester_boot, run.run}) > 0;
   if (request.through_sbd) return ask_sbd(request, done);
   if (request.action == "metadata") {
-    scheduler_.after(2ms, [done = std::move(done)] { done(code_ok, metadata); });
+    std::string text = metadata;
+    if (plan_.option("turns") != 0) text.insert(text.find("</parameters>"), R"(<parameter name="turn"/>)");
+    scheduler_.after(2ms, [done = std::move(done), text] { done(code_ok, text); });
     return;
   }
+  if (const auto question = xvm::parse_turn_question(value(run.parameters, xvm::turn_parameter)))
+    return ask_for_turn(request, *question, done, in_agent);
   send(std::move(request), std::move(done), in_agent);
 }
 
@@ -144,6 +149,26 @@ bool SimFence::answers_held(const Request& request, const Done& done) {
   const int code = hold == fencehost::Hold::paused ? code_held : code_rejoining;
   scheduler_.after(rng_.between(2ms, 40ms), [this, request, done, code] { answer(request, done, code, ""); });
   return true;
+}
+
+/// A host answers only an agent that is still there. The option `turns` is 1 for a quick network, 2 if questions and
+/// answers are often late or lost, and 3 if the host of n1 knows no turns.
+void SimFence::ask_for_turn(const Request& request, const xvm::TurnQuestion& question, const Done& done,
+                            const InAgent& in_agent) {
+  const auto way = [this] {
+    return plan_.option("turns") == 2 && turn_rng_.chance(1, 6) ? turn_rng_.between(1ms, 1500ms)
+                                                                : turn_rng_.between(1ms, 10ms);
+  };
+  in_agent(way(), [this, request, question, done, in_agent, back = way()] {
+    const DeviceFault wrong = fault(request.device);
+    if (!network(request.requester) || wrong == DeviceFault::host_down || wrong == DeviceFault::hangs ||
+        request.target < 0)
+      return;
+    if (loses_turns_[static_cast<std::size_t>(request.requester)]) return;
+    const bool knows_turns = is_hypervisor(request.device) && (plan_.option("turns") != 3 || request.target != 0);
+    const int code = knows_turns ? std::to_underlying(holds_.turn(request.target, question)) : code_ok;
+    in_agent(back, [done, code] { done(code, ""); });
+  });
 }
 
 /// duet-execd reads the message back, so every fault of this device is a plain failure.
@@ -258,6 +283,7 @@ DeviceFault SimFence::fault(const std::string& device) const {
 void SimFence::repair() {
   faults_.clear();
   network_ = {true, true};
+  loses_turns_ = {};
 }
 
 void SimFence::reset_switches(int node, bool on) {

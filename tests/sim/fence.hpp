@@ -66,6 +66,8 @@ class SimFence {
   [[nodiscard]] SimHolds& holds() { return holds_; }
   void set_network(int node, bool up) { network_[static_cast<std::size_t>(node)] = up; }
   [[nodiscard]] bool network(int node) const { return network_[static_cast<std::size_t>(node)]; }
+  /// The node's questions for turns get lost, but not its other requests.
+  void lose_turns(int node, bool lost) { loses_turns_[static_cast<std::size_t>(node)] = lost; }
   void repair();
   /// The host has orders that it has not carried out; perhaps nobody waits for them any more.
   [[nodiscard]] bool busy() const { return open_ != 0; }
@@ -106,6 +108,8 @@ class SimFence {
   [[nodiscard]] bool is_off(const Request& request) const;
   [[nodiscard]] bool is_hypervisor(const std::string& device) const;
   [[nodiscard]] bool answers_held(const Request& request, const Done& done);
+  void ask_for_turn(const Request& request, const xvm::TurnQuestion& question, const Done& done,
+                    const InAgent& in_agent);
   void ask_sbd(const Request& request, const Done& done);
   void execute(const Request& request, const Done& done);
   void lie(const Request& request, const Done& done);
@@ -122,6 +126,8 @@ class SimFence {
   SimHolds holds_;
   Rng rng_;
   Rng routine_rng_;  ///< apart, so that the number of routine queries does not change the course of a fencing
+  Rng turn_rng_;
+  std::array<bool, 2> loses_turns_{};
   std::map<std::string, DeviceFault> faults_;
   std::map<std::string, std::uint64_t> deaths_;
   std::array<bool, 2> network_{true, true};

@@ -20,11 +20,13 @@ SimHolds::SimHolds(const Scheduler& scheduler, const Plan& plan)
 
 void SimHolds::restart() {
   hosts_.assign(2, fencehost::Holds{fencehost::pause_hold_default});
+  turns_ = {};
 }
 
 void SimHolds::observe(int node, fencehost::Activity activity) {
   look();
   activities_.at(static_cast<std::size_t>(node)) = activity;
+  if (activity == fencehost::Activity::off) ++runs_.at(static_cast<std::size_t>(node));
   look();
 }
 
@@ -38,6 +40,14 @@ void SimHolds::look() {
 void SimHolds::asked(int requester, int target) {
   look();
   host_of(target).asked(std::to_string(target), fencehost::common_lane, address_of(requester));
+}
+
+xvm::Answer SimHolds::turn(int about, const xvm::TurnQuestion& question) {
+  const auto index = static_cast<std::size_t>(about);
+  if (activities_.at(index) == fencehost::Activity::off) return xvm::Answer::off;
+  const bool runs = activities_.at(index) == fencehost::Activity::active;
+  return turns_.at(index).decide({}, runs ? std::optional{runs_.at(index)} : std::nullopt, question,
+                                 Instant{scheduler_.now()});
 }
 
 fencehost::Hold SimHolds::decide(int requester, int target) {

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// The hosts' pauses of a machine for a snapshot or a migration. The rules of the hold are duet-virtd's own code.
+// What the hosts decide: holds for a snapshot or a migration, and turns. The rules are duet-virtd's own code.
 #pragma once
 
 #include <array>
 
 #include "core/fencehost/holds.hpp"
+#include "core/fencehost/turns.hpp"
 #include "tests/sim/plan.hpp"
 #include "tests/sim/scheduler.hpp"
 
@@ -19,6 +20,9 @@ class SimHolds {
   void asked(int requester, int target);
   /// Decides whether the host holds back a power-off.
   [[nodiscard]] fencehost::Hold decide(int requester, int target);
+  [[nodiscard]] xvm::Answer turn(int about, const xvm::TurnQuestion& question);
+  /// The machine continues on a host that knows none of its turns.
+  void migrate(int node) { turns_.at(static_cast<std::size_t>(node)) = {}; }
   /// Simulates a restart of duet-virtd, after which each hold begins again.
   void restart();
 
@@ -30,6 +34,8 @@ class SimHolds {
   bool one_host_;
   std::vector<fencehost::Holds> hosts_;
   std::array<fencehost::Activity, 2> activities_{};
+  std::array<fencehost::Turns, 2> turns_;  ///< by machine
+  std::array<std::uint32_t, 2> runs_{};
 };
 
 }  // namespace duet::sim

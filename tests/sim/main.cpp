@@ -53,6 +53,7 @@ struct Arguments {
   bool clones = false;
   bool dlm = false;
   bool stateless = false;
+  bool turns = false;
   bool rewrite = false;
   bool canary = false;
   std::string plan_directory;
@@ -75,6 +76,7 @@ bool parse_range(const std::string& text, FarmOptions& farm) {
 
 std::string family_of(const Arguments& arguments) {
   if (arguments.stateless) return arguments.storm ? "--stateless --storm " : "--stateless ";
+  if (arguments.turns) return arguments.storm ? "--turns --storm " : "--turns ";
   if (arguments.dlm) return arguments.storm ? "--dlm --storm " : "--dlm ";
   if (arguments.clones) return arguments.storm ? "--clones --storm " : "--clones ";
   if (arguments.storm) return "--storm ";
@@ -84,6 +86,7 @@ std::string family_of(const Arguments& arguments) {
 sim::Plan plan_of(const Arguments& arguments, std::uint64_t seed) {
   sim::Plan plan = arguments.storm ? draw_storm(seed) : draw_plan(seed);
   if (arguments.stateless) return with_stateless(std::move(plan));
+  if (arguments.turns) return with_turns(std::move(plan));
   if (arguments.dlm) return with_dlm(std::move(plan));
   return arguments.clones ? with_clones(std::move(plan)) : plan;
 }
@@ -158,7 +161,7 @@ int run_many(const Arguments& arguments) {
   farm.family = family_of(arguments);
   farm.ends_early = !farm.family.empty();
   if (arguments.enumerate == 3) farm.out_of_reach = "S17";  // none of the core dozen brings another version
-  if (arguments.storm || arguments.clones || arguments.dlm || arguments.stateless)
+  if (arguments.storm || arguments.clones || arguments.dlm || arguments.stateless || arguments.turns)
     farm.plan_of = [&](std::uint64_t seed) { return plan_of(arguments, seed); };
   farm.has_clones = arguments.clones;
   farm.has_stateless = arguments.stateless;
@@ -289,6 +292,8 @@ int main(int argc, char** argv) {
   app.add_flag("--dlm", arguments.dlm, "with DLM, and network splits that heal")->excludes("--enumerate", "--clones");
   app.add_flag("--stateless", arguments.stateless, "with a stateless service, and losses that no device answers")
       ->excludes("--enumerate", "--clones", "--dlm");
+  app.add_flag("--turns", arguments.turns, "with hosts that give the turn to fence")
+      ->excludes("--enumerate", "--clones", "--dlm", "--stateless");
   app.add_option("--step", arguments.step, "with --enumerate: only every so manieth combination");
   app.add_option("--coverage", arguments.coverage, "which fault met which state of the cluster is added there");
   app.add_option("--fingerprint", arguments.fingerprint, "write a hash of all commands of each run to this file");

@@ -132,6 +132,7 @@ void draw_further(Plan& plan) {
   Rng addresses{plan.seed, "addresses"};
   o["addresses"] = addresses.chance(1, 3) ? addresses.range(2, 4) : 0;
   o["stateless"] = o["service_net"] = 0;  // see with_stateless()
+  o["turns"] = 0;                         // see with_turns()
   draw_faults(plan, rng, o["further"], &FaultKind::further);
   draw_steps(plan, rng, "word", o["words"]);
 }
@@ -549,6 +550,7 @@ const std::vector<FaultKind>& fault_kinds() {
       {"admin", "F52", "node", 0ms, 0ms, 0},
       {"change", "F52", "node", 0ms, 0ms, 0},
       {"word", "F52", "node", 0ms, 0ms, 0},
+      {"turns-lost", "F36", "node", 1s, 30s, 0},
       {"below-floor", "F54", "node", 0ms, 0ms, 0},  // never drawn: a release that is too old, until its upgrade
       {"command", "F52", "node", 0ms, 0ms, 0},      // never drawn: written into plans by hand, with its words
       {"canary", "", "node", 0ms, 0ms, 0},          // never drawn: a mistake that the checkers must find
@@ -675,6 +677,39 @@ Plan with_stateless(Plan plan) {
     if (rng.chance(1, 3)) add("command", node, at - rng.between(1ms, plan.ms("agent_ms") * 3), 0ms, "move s " + node);
     if (rng.chance(1, 3)) add("kill-duetd", node, at + rng.between(0ms, length), 200ms);
     if (rng.chance(1, 3)) add("resource-dies", node, at + rng.between(0ms, length), 1ms);
+  }
+  return in_order(std::move(plan));
+}
+
+Plan with_turns(Plan plan) {
+  Rng rng{plan.seed, "turns"};
+  if (rng.chance(1, 4)) plan = with_clones(std::move(plan));
+  plan.options["turns"] = rng.chance(1, 8) ? 3 : rng.range(1, 2);
+  plan.options["stonith"] = 1;
+  if (rng.chance(3, 4)) plan.options["serial_host"] = 0;
+  // Losses at which something happens to the turn, to its host, or to a node that holds it.
+  for (std::int64_t i = rng.range(2, 5); i > 0; --i) {
+    const Duration at = rng.between(safety_begin + 20s, safety_end(plan) - 60s);
+    const Duration loss = at + plan.ms("token_ms") + plan.ms("consensus_ms");
+    const auto add = [&](const char* kind, const char* target, Duration begin, Duration length) {
+      plan.faults.push_back({kind,
+                             draw_target(target, rng),
+                             std::chrono::floor<milliseconds>(begin),
+                             std::chrono::floor<milliseconds>(length),
+                             rng.below(1000000),
+                             {}});
+    };
+    const bool freezes = rng.chance(1, 5);
+    add(freezes ? "freeze" : "cut-link", freezes ? "node" : "link", at, rng.between(3s, 60s));
+    const auto near_loss = [&] { return rng.between(at, loss + 2s); };
+    if (rng.chance(1, 2)) add("turns-lost", "node", rng.between(at - 14s, loss), rng.between(1s, 30s));
+    if (rng.chance(1, 5)) add("fence-net-cut", "node", near_loss(), rng.between(1s, 20s));
+    if (rng.chance(1, 5)) add("fence-host-dies", "device", near_loss(), rng.between(100ms, 1s));
+    if (rng.chance(1, 5))
+      add("job-pause", "node", near_loss(), rng.between(20ms, 1s));  // every other one is a migration
+    if (rng.chance(1, 5)) add("kill-duetd", "node", near_loss(), 200ms);
+    if (rng.chance(1, 8)) add("stall-duetd", "node", near_loss(), rng.between(100ms, 4s));
+    if (rng.chance(1, 8)) add("stop-fail", "node", at - 5s, 10s);
   }
   return in_order(std::move(plan));
 }

@@ -63,6 +63,8 @@ struct FaultKind {
 [[nodiscard]] Plan with_clones(Plan plan);
 /// Returns the plan with a stateless service `s` beside the other resources, and with losses that no device answers.
 [[nodiscard]] Plan with_stateless(Plan plan);
+/// Returns the plan with hosts that give turns, and with losses at which turns are lost, late or forgotten.
+[[nodiscard]] Plan with_turns(Plan plan);
 /// Returns the plan with a DLM clone (dlm.hpp) and further network splits.
 [[nodiscard]] Plan with_dlm(Plan plan);
 

@@ -4,7 +4,7 @@
 import json
 import os
 
-from lab import fencehost
+from lab import fencehost, procs
 from lab.journal import Journal
 from lab.lab import Lab
 from lab.node import Node
@@ -53,20 +53,27 @@ def shorten_delay(lab: Lab) -> str:
     return delay
 
 
+def await_turns(bench: Bench) -> None:
+    """A host gives turns only some seconds after its node has started. 0.6.0 knows none."""
+    def has_turns(node: Node) -> bool:
+        return "gives the turn" in node.sh(f"duet why {node.name}", check=False)
+    if bench.pair.tool == "duet" and bench.pair.name != "duet-released":
+        procs.wait_until(lambda: all(map(has_turns, bench.lab.nodes.values())), 60, "both hosts give turns", 0.5)
+
+
 def _measure(bench: Bench, setting: str, rounds: int) -> None:
     for name, harm in list(FAULTS.items()) * rounds:
+        bench.settled()
+        await_turns(bench)
         bench.node_lost(f"two hosts, {setting}: {name}", harm)
 
 
 def two_hosts(bench: Bench, journal: Journal, build_dir: str, rounds: int) -> None:
-    """Measures each fault with Duet's fencing delay, and Pacemaker also without it: a split can then kill both.
-    Duet is also measured with the delay that its crash test names."""
+    """Measures each fault with the defaults. Pacemaker's let a split power both nodes off, so it is also measured with
+    a fencing delay."""
     bench.pair.up(journal, build_dir, two_hosts=True)
     give_each_host_a_key(bench, journal)
+    _measure(bench, "defaults", rounds)
     if bench.pair.tool == "pcs":
-        _measure(bench, "no fencing delay", rounds)
         delay_pacemaker(bench)
-    _measure(bench, f"fencing delay {DELAY}", rounds)
-    if bench.pair.tool == "duet":
-        bench.settled()
-        _measure(bench, f"fencing delay {shorten_delay(bench.lab)}, as crash-test names it", rounds)
+        _measure(bench, f"fencing delay {DELAY}", rounds)

@@ -25,10 +25,15 @@ class Loss(NamedTuple):
     text: str
     harm: Callable[[Lab, Node], object]
     two_hosts: bool = False
+    also_stateless: bool = True
 
 
 def _drop_packets(_lab: Lab, node: Node) -> None:
     network.drop_all(node.host, node.port())
+
+
+def _take_network_down(_lab: Lab, node: Node) -> None:
+    node.sh("ip link set eth0 down")
 
 
 def _kill_host(lab: Lab, node: Node) -> None:
@@ -42,24 +47,30 @@ def _drop_without_fence_host(lab: Lab, node: Node) -> None:
 
 FAULTS = {"dropped": Loss("dropped packets, carrier up", _drop_packets),
           "dropped_two_hosts": Loss("dropped packets, two hosts", _drop_packets, two_hosts=True),
+          "inside": Loss("network down inside the node", _take_network_down, also_stateless=False),
+          "inside_two_hosts": Loss("network down inside the node, two hosts", _take_network_down, two_hosts=True,
+                                   also_stateless=False),
+          "cable_two_hosts": Loss("cable pulled, two hosts", lambda _, node: node.unplug(), two_hosts=True,
+                                  also_stateless=False),
+          "frozen_two_hosts": Loss("frozen, two hosts", lambda _, node: node.freeze(), two_hosts=True,
+                                   also_stateless=False),
           "dead_host": Loss("dead host", _kill_host, two_hosts=True),
           "dead_fence_host": Loss("dropped packets, dead fence host", _drop_without_fence_host)}
 
 
 def _set_up(bench: Bench, journal: Journal, build_dir: str, loss: Loss, is_stateless: bool) -> None:
-    """Duet gets the address agent and the notices that `duet init` sets up."""
+    """Duet gets the address agent and the notices that `duet init` sets up. Pacemaker has no fencing delay."""
     tool = bench.pair.tool
     bench.pair.up(journal, build_dir, two_hosts=loss.two_hosts)
     if tool == "keepalived":
         return
     if loss.two_hosts:
         hosts_bench.give_each_host_a_key(bench, journal)
-        if tool == "pcs":
-            hosts_bench.delay_pacemaker(bench)
     elif tool == "duet":
         bench.tool("server1", "stonith", "update", "vmfence", "notice=yes")
     if tool == "duet":
         bench.replace_address_agent("ocf:duet:IPaddr2")
+        hosts_bench.await_turns(bench)
     if is_stateless:
         bench.tool("server1", "resource", "meta", "hagroup", STATELESS)
 
@@ -86,7 +97,8 @@ def silent(bench: Bench, journal: Journal, build_dir: str, rounds: int, names: S
     for loss in (FAULTS[name] for name in names or FAULTS):
         fenced, stateless = loss.text, f"{loss.text}, {STATELESS}"
         # keepalived has no such setting, so its values stand in both rows.
-        for rows in [[fenced, stateless]] if bench.pair.tool == "keepalived" else [[fenced], [stateless]]:
+        titles = [fenced, stateless] if loss.also_stateless else [fenced]
+        for rows in [titles] if bench.pair.tool == "keepalived" else [[title] for title in titles]:
             offset = random.random()  # as for the everyday faults
             for number in range(rounds):
                 try:

@@ -26,7 +26,7 @@ FRESH_SEEDS_SECONDS = 60  # in `release`, beside its campaigns
 SEEDS_ALONE_SECONDS = 300
 CAMPAIGNS: dict[str, list[str]] = {"seeds": [], "storms": ["--storm"], "clones": ["--clones"],
                                    "clone storms": ["--clones", "--storm"], "DLM": ["--dlm"],
-                                   "stateless services": ["--stateless"]}
+                                   "stateless services": ["--stateless"], "turns": ["--turns"]}
 CAMPAIGN_SECONDS = 360  # per campaign
 LABS = 4  # parallel labs in `full`; together they keep two cores busy
 GATE_LABS = 2  # parallel labs in the gate, one per core; with more labs, end-to-end tests miss their time limits

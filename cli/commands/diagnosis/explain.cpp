@@ -13,6 +13,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/fencing/turn_text.hpp"
 #include "core/model/config/fence_cover.hpp"
 #include "core/model/options/options.hpp"
 #include "core/model/validation/option_review.hpp"
@@ -56,7 +57,9 @@ Outcome<Exit> why(Shell& shell, const Invocation& call) {
     return print(shell, why_health_text(status_model(*view, plan)));
   }
   if (const Node* node = config.node(subject); node != nullptr && call.args.size() == 1) {
-    return print(shell, why_node(*view, node->id));
+    Explanation told = why_node(*view, node->id);
+    if (const std::string turn = turn_text(*view, node->id); !turn.empty()) told.text += formatted("  {}\n", turn);
+    return print(shell, told);
   }
   if (config.device(subject) != nullptr) return print(shell, why_device(*view, subject));
   DUET_TRY(need(config, subject, Wanted::resource));

@@ -57,6 +57,8 @@ void Heartbeat::send_tick() {
   tick.awaits_unfencing = awaits_unfencing_;
   tick.fitness = fitness_;
   tick.delay = delay_;
+  tick.turn = turn_;
+  if (turn_.state == TurnState::promised) last_promise_ = tick.number;
   const auto newest =
       unsent_outages_.end() - std::min<std::ptrdiff_t>(std::ssize(unsent_outages_), OutageRecord::per_tick);
   tick.outages.assign(newest, unsent_outages_.end());
@@ -111,8 +113,13 @@ void Heartbeat::apply(NodeId sender, const Tick& tick) {
     peer_gaps_.note_tick(now());
     compare_digests(sender, tick);
     note_peer_position(tick);
+    if (std::exchange(peer_turn_, tick.turn) != tick.turn) step_.status_changed();
+    std::uint64_t newest_own = 0;
     for (AppliedTick& named : ticks_) {
-      if (named.sender == tick.digest_sender && named.number == tick.digest_number) named.peer_has_it = true;
+      if (named.sender == self()) newest_own = named.number;
+      if (named.sender != tick.digest_sender || named.number != tick.digest_number) continue;
+      named.peer_has_it = true;
+      confirmed_ = std::max(confirmed_, newest_own);
     }
   }
   const NodeId favoured = planner_.favoured();
@@ -222,6 +229,10 @@ void Heartbeat::report_fitness(const Fitness& fitness) {
 void Heartbeat::report_delay(DelayReport report) {
   if (report != delay_) send_now();
   delay_ = std::move(report);
+}
+
+void Heartbeat::report_turn(const TurnReport& report) {
+  if (std::exchange(turn_, report) != report) send_now();
 }
 
 void Heartbeat::report_alert_problems(const std::vector<std::string>& problems) {

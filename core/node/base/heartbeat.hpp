@@ -8,10 +8,14 @@
 #include <string>
 #include <vector>
 
+#include "core/base/limits.hpp"
 #include "core/node/base/alert_problems.hpp"
 #include "core/node/base/planner.hpp"
 
 namespace duet::node {
+
+/// After so long without a message of the peer, a node acts on the suspicion that it has lost that.
+inline constexpr Duration heartbeat_overdue = limits::tick_interval + 250ms;
 
 /// For display: the times between the peer's heartbeats. A gap that ended in the loss of the peer is not among them.
 struct TickGaps {
@@ -60,12 +64,17 @@ class Heartbeat : public Component {
   /// A node that has fenced its peer multicasts nothing more. So if a recent heartbeat of the peer follows one that
   /// this node sent since its last pause, the peer had not fenced this node by then.
   [[nodiscard]] bool is_accepted_by(NodeId other) const;
+  /// Whether the peer has a heartbeat of this process that is newer than all with a promise.
+  [[nodiscard]] bool peer_knows_no_promise() const { return confirmed_ > last_promise_; }
+  /// Of the peer's newest heartbeat. It outlasts the peer's loss.
+  [[nodiscard]] const TurnReport& peer_turn() const { return peer_turn_; }
   void forget_ticks();
 
   /// The following reports are sent with the heartbeats.
   void report_unfencing(bool pending) { awaits_unfencing_ = pending; }
   void report_fitness(const Fitness& fitness);
   void report_delay(DelayReport report);
+  void report_turn(const TurnReport& report);
   /// The newest records go first. Those that are unsent at the end of an epoch are dropped.
   void report_outage(const OutageRecord& outage);
   [[nodiscard]] const Fitness& fitness() const { return fitness_; }
@@ -126,6 +135,10 @@ class Heartbeat : public Component {
   AlertProblems alert_problems_;
   Fitness fitness_;
   DelayReport delay_;
+  TurnReport turn_;
+  TurnReport peer_turn_;
+  std::uint64_t last_promise_ = 0;  ///< the newest own heartbeat with a promise
+  std::uint64_t confirmed_ = 0;     ///< the newest own heartbeat that the peer is known to have
   std::vector<OutageRecord> unsent_outages_;
   bool awaits_unfencing_ = true;
 };

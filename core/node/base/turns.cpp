@@ -26,7 +26,8 @@ void FenceTurns::remember_favoured() {
   const bool first = favoured == self();
   peer_was_favoured_ = !first;
   ring_stalled_ = ring_stalled_ || heartbeat_.peer_is_stalled();
-  const bool sure = heartbeat_.is_agreed(favoured) && !(first && planner_.is_targeted());
+  was_targeted_ = planner_.is_targeted();
+  const bool sure = heartbeat_.is_agreed(favoured) && !(first && was_targeted_);
   favoured_ = sure ? std::optional{first} : std::nullopt;
 }
 
@@ -59,6 +60,11 @@ void FenceTurns::peer_ticked() {
   ring_stalled_ = favoured == NodeId{} || !heartbeat_.is_agreed(favoured);
 }
 
+void FenceTurns::on_pause() {
+  was_paused_ = was_paused_ || !loss_;
+  if (!mutant::active("TN7")) turn_.reset();  // the clock may have stood still, too
+}
+
 void FenceTurns::machine_seen() {
   seen_since_loss_ = true;
 }
@@ -72,12 +78,14 @@ Handover::Turn FenceTurns::handover() const {
           .in_time_until = loss.in_time_until,
           .after_timeout = loss.after_timeout,
           .seen_since_loss = seen_since_loss_,
-          .agreed_delay_s = static_cast<std::uint32_t>(delay_.agreed() / 1s)};
+          .agreed_delay_s = static_cast<std::uint32_t>(delay_.agreed() / 1s),
+          .promised_outlet = promised_outlet_};
 }
 
 void FenceTurns::inherit(const Handover::Turn& turn) {
   delay_.inherit(turn.agreed_delay_s * 1s);
   favoured_ = turn.favoured;
+  if (!mutant::active("TN8")) promised_outlet_ = turn.promised_outlet;
   peer_was_favoured_ = turn.peer_was_favoured;
   ring_stalled_ = turn.ring_stalled;
   // corosync may have reported to this process already, and that is newer.
@@ -103,7 +111,10 @@ FenceRace FenceTurns::race_against(NodeId other) {
           .yields = ring_stalled_ && peer_was_favoured_.value_or(false),
           .leaves = step_.is_shutting_down(),
           .peer_was_favoured = peer_was_favoured_,
-          .was_paused = was_paused_};
+          .was_paused = was_paused_,
+          .was_targeted = was_targeted_,
+          .has_promised = promised_outlet_ != 0,
+          .turn = turn_ && favoured_ == turn_->second ? std::optional{turn_->first} : std::nullopt};
 }
 
 }  // namespace duet::node

@@ -30,7 +30,13 @@ class FenceTurns : public Component {
   void machine_lost(bool witnessed);
   void machine_seen();
   void peer_ticked();
-  void on_pause() override { was_paused_ = was_paused_ || !loss_; }
+  void on_pause() override;
+
+  /// See FenceRace::has_promised. The outlet_digest() by which this node asks its host; 0: it has promised nothing.
+  [[nodiscard]] std::uint64_t promised_outlet() const { return promised_outlet_; }
+  void set_promised_outlet(std::uint64_t outlet) { promised_outlet_ = outlet; }
+  /// `own`: the turn is from this node's host, and so counts only for the preferred survivor.
+  void got_turn(Instant asked, bool own) { turn_ = {asked, own}; }
 
   [[nodiscard]] FenceRace race_against(NodeId other);
 
@@ -46,6 +52,9 @@ class FenceTurns : public Component {
   std::optional<PeerLoss> loss_;           ///< set from the loss of the peer's machine until its next heartbeat
   bool seen_since_loss_ = false;           ///< corosync has seen the machine after `loss_`
   bool was_paused_ = false;                ///< see FenceRace::was_paused
+  bool was_targeted_ = false;              ///< see FenceRace::was_targeted
+  std::uint64_t promised_outlet_ = 0;
+  std::optional<std::pair<Instant, bool>> turn_;  ///< see got_turn()
   bool ring_stalled_ = false;  ///< the ring stalled on one node only; stays set until both nodes agree again
 };
 

@@ -11,12 +11,6 @@
 
 namespace duet::node {
 
-namespace {
-
-constexpr Duration heartbeat_overdue_after = limits::tick_interval + 250ms;
-
-}  // namespace
-
 std::vector<DeviceStep> OverduePeerCheck::power_state_steps(const Node& target) const {
   const auto tells_power_state = [this](const DeviceStep& step) {
     // A device that resets the machine leaves it on, so its power state proves nothing.
@@ -43,7 +37,7 @@ void OverduePeerCheck::poll(NodeId target) {
   const bool expected = node.membership == Membership::joined && view_.in_group(target) && heard;
   if (!expected || !heartbeat_.is_fresh() || channel_.is_solo() || !power_.is_idle() || fencer_.begun()) return;
   const Instant allowed = mutant::active("PM15") ? Instant{} : states_.next_allowed(PowerStates::Reason::overdue);
-  const Instant due = std::max(*heard + heartbeat_overdue_after, allowed);
+  const Instant due = std::max(*heard + heartbeat_overdue, allowed);
   if (now() < due) return step_.wake_at(due);
   if (!config_.options().power_state_check || config_.fencing_is_cancelled(target)) return;
   if (!may_fence_automatically(config_.effective(), config_.options(), view_.may_decide())) return;

@@ -9,13 +9,12 @@
 #include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
+#include "core/node/base/heartbeat.hpp"
 
 namespace duet::node {
 
 namespace {
 
-/// The questions begin before corosync reports the loss, so that the takeover need not wait for a result.
-constexpr Duration peer_overdue = limits::tick_interval + 250ms;
 constexpr Duration silence_counts = 1s;    ///< after the reply
 constexpr Duration question_expires = 2s;  ///< a later reply may be about the past
 constexpr Duration quick_pause = 250ms;    ///< between questions, while a start may be near
@@ -83,8 +82,8 @@ bool StatelessTakeover::is_in_standby() const {
 bool StatelessTakeover::is_overdue(NodeId peer) {
   const auto heard = peer_.last_heard(peer);
   if (!heard || state_.node(peer).membership != Membership::joined) return false;
-  if (now() >= *heard + peer_overdue) return true;
-  step_.wake_at(*heard + peer_overdue);
+  if (now() >= *heard + heartbeat_overdue) return true;
+  step_.wake_at(*heard + heartbeat_overdue);
   return false;
 }
 

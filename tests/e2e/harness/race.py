@@ -3,7 +3,10 @@
 
 import contextlib
 import re
+import time
 from dataclasses import asdict, dataclass, field
+
+from lab import fencehost
 
 from . import bmc, links
 from .watch import Watch
@@ -39,11 +42,12 @@ class Race:
         return asdict(self)
 
 
-def run(c, active, second_link=None, power_offs=None, may_lose=False):
+def run(c, active, second_link=None, power_offs=None, may_lose=False, meanwhile=lambda: None):
     """Cuts the nodes while `active` serves, waits for the fencing, heals, waits for the return. The cluster must be in
     its known state with the group on `active`; afterwards it is again, unless the race has faults.
     `second_link`: the match for the packets of a link that is cut too. `power_offs`: in place of c.fencings, where
-    the fence host is not what fences. `may_lose`: the active node's first attempt fails, so either node may win."""
+    the fence host is not what fences. `may_lose`: the active node's first attempt fails, so either node may win.
+    `meanwhile` is called after the cut."""
     power_offs, result = power_offs or c.fencings, Race(active)
     boots, kills, served = c.boots(), power_offs(), c.unit_start(active)
     with Watch(c) as watch:
@@ -51,6 +55,7 @@ def run(c, active, second_link=None, power_offs=None, may_lose=False):
         c.lab.cut_nodes(True)
         try:
             with links.dropping(c, second_link) if second_link else contextlib.nullcontext():
+                meanwhile()
                 c.wait(lambda: any(c.boots()[name] != boots[name] for name in boots), 60, "a node was switched off")
                 result.decided = c.now() - cut
         finally:
@@ -71,6 +76,22 @@ def run(c, active, second_link=None, power_offs=None, may_lose=False):
     else:
         _judge(c, result, seen, (boots, served))
     return result
+
+
+def wait_for_turns(c):
+    """Waits until each node knows that the host of the other one gives turns."""
+    c.wait(lambda: all("gives the turn" in c.duet(name, f"why {c.other(name)}", check=False).stdout
+                       for name in c.nodes), 45, "both hosts give turns", 0.5)
+
+
+def run_with_restart(c, active, number):
+    """A race in which a host's daemon is killed and started again: by `number` that of either node, and at any time
+    from the cut until just after the loss. Either node may win."""
+    def restart():
+        time.sleep(number * 0.7 % 4)
+        fencehost.stop(c.journal, c.nodes[c.other(active) if number % 3 == 0 else active].host)
+        fencehost.start(c.lab.settings, c.journal)
+    return run(c, active, may_lose=True, meanwhile=restart)
 
 
 @contextlib.contextmanager

@@ -244,7 +244,8 @@ def other_modes():
         root = ElementTree.fromstring(subprocess.run([program, "-o", "metadata"], **ENDED).stdout)
         return [root.get("name")] + [one.get("name") for one in root.iter() if one.tag in ("parameter", "action")]
 
-    check([name for name in names(AGENT) if name != "report_hold"] == names(ORIGINAL), f"{names(AGENT)}")
+    check([name for name in names(AGENT) if name not in ("report_hold", "turn")] == names(ORIGINAL),
+          f"{names(AGENT)}")
     with TcpLab() as lab, lab.open_socket(socket.SOCK_STREAM, 1) as channel:
         channel.bind((HOST, 1229))
         channel.listen(1)

@@ -411,7 +411,7 @@ def metadata():
         return [(tag, [a for a in attributes if a[0] != "shortdesc"]) for tag, attributes in lines]
     original, ours = shape(ORIGINAL_AGENT), shape(AGENT)
     own = next(i for i, (_, attributes) in enumerate(ours) if ("name", "callback_port") in attributes)
-    check(ours[:own] + ours[own + 8:] == original, f"original: {original}\nours: {ours}")
+    check(ours[:own] + ours[own + 12:] == original, f"original: {original}\nours: {ours}")
 
 
 def main():

@@ -56,6 +56,7 @@ TEST_CASE("fence_xvm metadata: the parameters of the original in its order, then
       "domain  string - 0 0 - 1",
       "callback_port -l string - 0 0 - -",
       "report_hold -R boolean 0 0 0 - -",
+      "turn  string - 0 0 - -",
   };
   CHECK(parameters(xvm::metadata()) == expected);
 }

@@ -125,7 +125,8 @@ DUET_FIELDS(SnapshotChunk, 6);
 DUET_FIELDS(Snapshot, 3);
 DUET_FIELDS(OutletTime, 2);
 DUET_FIELDS(DelayReport, 4);
-DUET_FIELDS(Tick, 11);
+DUET_FIELDS(TurnReport, 2);
+DUET_FIELDS(Tick, 12);
 DUET_FIELDS(ReportedOp, 5);
 DUET_FIELDS(ReportedFailures, 3);
 DUET_FIELDS(JoinReport, 6);
@@ -197,7 +198,7 @@ DUET_FIELDS(LinkFault, 4);
 DUET_FIELDS(RetryTime, 3);
 DUET_FIELDS(StopProgress, 4);
 DUET_FIELDS(DelayStatus, 5);
-DUET_FIELDS(ClusterView, 30);
+DUET_FIELDS(ClusterView, 32);
 DUET_FIELDS(HistoryItem, 6);
 DUET_FIELDS(HistoryReply, 2);
 DUET_FIELDS(GetEvents, 1);
@@ -334,6 +335,7 @@ auto fields(const T& value) {
   DUET_TIE(28, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y, z, aa, ab)
   DUET_TIE(29, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y, z, aa, ab, ac)
   DUET_TIE(30, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y, z, aa, ab, ac, ad)
+  DUET_TIE(32, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y, z, aa, ab, ac, ad, ae, af)
 #undef DUET_TIE
 }
 

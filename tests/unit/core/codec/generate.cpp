@@ -525,6 +525,7 @@ StreamMessage Generator::stream(std::size_t index) {
       out.body = Tick{u64(),  node(),    u64(),     next(), u32(), list<std::string>(2, [this] { return name(); }),
                       flip(), fitness(), {outage()}};
       std::get<Tick>(out.body).joined_for_ms = u32();
+      std::get<Tick>(out.body).turn = {TurnState::promised, u64()};
       std::get<Tick>(out.body).delay = {{{u64(), u32() % OutletTime::longest_ms}}, u32(), u32(), u32()};
       break;
     case 3:

@@ -60,6 +60,8 @@ ClusterView Generator::view() {
   });
   out.warnings = list<Finding>(2, finding);
   if (flip()) out.delay = DelayStatus{id(), "server4", milliseconds(), milliseconds(), flip()};
+  out.own_turn = static_cast<TurnState>(below(10));
+  out.peer_turn = static_cast<TurnState>(below(10));
   return out;
 }
 

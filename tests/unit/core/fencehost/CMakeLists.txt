@@ -14,4 +14,5 @@ duet_test(fencehost_test LABEL unit
     permissions_test.cpp
     power_wire_test.cpp
     replay_memory_test.cpp
+          turns_test.cpp
   DEPENDS base fencehost xvm)

@@ -55,6 +55,25 @@ TEST_CASE("host_service: only the daemon of one local hypervisor says that a dom
   CHECK(told[0].lane == 4);
 }
 
+TEST_CASE("host_service: only the daemon of one local hypervisor answers about turns", "[fencehost][S5]") {
+  const bool sole = GENERATE(true, false);
+  Host host{bench::everybody(), {.secret = &bench::key(), .sole_local_hypervisor = sole}};
+  const auto ask = [&host] {
+    auto request = host.request(Operation::status, "vm1");
+    request.turn = {xvm::TurnQuestion::Kind::own, 5};
+    const CallId call = host.send(request).at(0).call;
+    host.agent_asks(call);
+    REQUIRE(host.agent_answers(call));
+    const Order order = host.order();
+    CHECK(order.for_turn);
+    host.service.helper_said(host.now, Outcome{.id = order.id, .code = OutcomeCode::done, .state = 1, .run = 3});
+    return static_cast<xvm::Answer>(host.answer(call));
+  };
+  CHECK(ask() == (sole ? xvm::Answer::turn_withheld : xvm::Answer::success));
+  host.wait(5s);
+  CHECK(ask() == (sole ? xvm::Answer::turn_given : xvm::Answer::success));
+}
+
 TEST_CASE("host_service: our response is right and comes before our challenge", "[fencehost]") {
   Host host;
   const CallId call = host.send(host.request(Operation::status, "vm1")).at(0).call;

@@ -6,4 +6,5 @@ duet_test(fencing_test LABEL unit
           off_time_test.cpp decision_test.cpp schedule_test.cpp host_hold_test.cpp silence_watch_test.cpp job_test.cpp
           power_restorer_test.cpp power_states_test.cpp window_wait_test.cpp schedule_pairs_test.cpp
           outlet_times_test.cpp
+          turn_text_test.cpp
   DEPENDS fencing)

@@ -187,7 +187,40 @@ TEST_CASE("schedule pairs: the order for a second supply ends before the peer's 
   }
 }
 
-// ADR 0049 relies on this. A grant of a node's own host could only add such a window.
+TEST_CASE("schedule pairs: turns that a host keeps a delay apart give windows that are apart",
+          "[fencing][S5][TN3][TN4]") {
+  const bool lower_id = GENERATE(true, false);
+  const auto windows = [](FenceRace race, std::optional<Instant> turn) {
+    race.turn = turn;
+    Spans spans;
+    for (Duration at{0}; at < 12s; at += 250ms) add_every_order(spans, race, lost + at);
+    return spans;
+  };
+  FenceRace favoured = race_of(lower_id, true);
+  favoured.has_promised = true;
+  const FenceRace other = race_of(!lower_id, false);
+  CHECK(power_off_window(favoured, {.raised = lost}).rule == Window::Rule::no_turn);
+  for (Instant turn = lost - 5s; turn < lost + 6s; turn = turn + 500ms) {
+    CHECK(closest(windows(favoured, turn), windows(other, turn + 5s)) >= 3s);
+    if (turn >= lost) CHECK(closest(windows(favoured, {}), windows(other, turn)) >= 3s);
+  }
+}
+
+TEST_CASE("schedule pairs: a node that may be a target for another reason asks for no turn", "[fencing][S5][TN6]") {
+  const FenceRace plain = race_of(true, false);
+  CHECK(may_take_peers_turn(plain, lost));
+  CHECK_FALSE(may_take_peers_turn(plain, lost + 2001ms));
+  for (bool FenceRace::*flag : {&FenceRace::was_targeted, &FenceRace::was_paused, &FenceRace::leaves,
+                                &FenceRace::yields, &FenceRace::delay_is_configured, &FenceRace::delay_is_unsure}) {
+    FenceRace race = plain;
+    race.*flag = true;
+    CHECK_FALSE(may_take_peers_turn(race, lost));
+  }
+  CHECK_FALSE(may_take_peers_turn(race_of(true, {}), lost));
+  CHECK_FALSE(may_take_peers_turn(race_of(true, false, 5s, {1s, 0s, 0s}), lost));
+}
+
+// That is why a turn binds the preferred survivor itself, whichever device it uses (ADR 0060).
 TEST_CASE("schedule pairs: an early window overlaps orders that do not pass the arbiter", "[fencing][S5]") {
   const Window granted = power_off_window(race_of(true, false), {.raised = lost, .proof = RaceProof::one_host});
   const Spans early{{granted.earliest, granted.earliest, granted.rule}};

@@ -3,6 +3,7 @@
 duet_test(xvm_test LABEL unit
   SOURCES agent_options_test.cpp agent_session_test.cpp challenge_test.cpp host_list_test.cpp
           notice_test.cpp request_test.cpp secret_test.cpp vectors.cpp
+          turn_test.cpp
   DEPENDS xvm
   LINKS nlohmann_json::nlohmann_json)
 target_compile_definitions(xvm_test PRIVATE
