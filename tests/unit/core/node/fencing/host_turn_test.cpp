@@ -83,7 +83,7 @@ TEST_CASE("host turn: after a short token the preferred survivor has a head star
   CHECK(pair.fences(n1) == 800ms);
 }
 
-TEST_CASE("host turn: with a host that knows none, the slots apply and the question becomes rare", "[node][S5]") {
+TEST_CASE("host turn: with a host that knows none, the slots apply and the question becomes rare", "[node][S5][TN10]") {
   TwoHosts pair{false};
   pair.advance(20min, 1s);
   CHECK(pair.state_of(n1) == TurnState::host_lacks_turns);
@@ -116,6 +116,27 @@ TEST_CASE("host turn: a node is bound until its peer has the withdrawal", "[node
   if (arrives) pair.advance(3s);
   pair.falls_silent();
   CHECK(pair.fences(n4) == (arrives ? 0s : 10s));
+}
+
+TEST_CASE("host turn: a pause ends a turn", "[node][S5][TN7]") {
+  TwoHosts pair;
+  pair.falls_silent();
+  pair.own = Answer::failure;
+  pair.now = pair.now + 1200ms;
+  CHECK(pair.fences(n4) >= 10s);
+}
+
+TEST_CASE("host turn: the next duetd keeps the promise", "[node][S5][TN8]") {
+  TwoHosts pair;
+  pair.own = Answer::failure;
+  pair.falls_silent();
+  pair.lose(n4);
+  pair.replace(n1, pair.node(n1).core->handover());
+  pair.alone(n1);
+  pair.advance(5s);
+  CHECK(pair.powered_off.empty());
+  pair.advance(20s);
+  CHECK(pair.powered_off.contains(n4));
 }
 
 }  // namespace duet::test::host_turns
