@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/base/error.hpp"
+#include "core/base/result.hpp"
 
 namespace duet::cli {
 
