@@ -299,7 +299,7 @@ DUET_FIELDS(SetupReply, 2);
 /// References to all fields. A wrong number in the list above does not compile here.
 template <class T>
 auto fields(const T& value) {
-  static_assert(field_count<T> >= 1 && field_count<T> <= 30, "not in the list above");
+  static_assert(field_count<T> >= 1 && field_count<T> <= 32, "not in the list above");
 #define DUET_TIE(count, ...)                 \
   if constexpr (field_count<T> == (count)) { \
     const auto& [__VA_ARGS__] = value;       \

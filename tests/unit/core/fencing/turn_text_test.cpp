@@ -11,7 +11,7 @@ TEST_CASE("turn text: each member has the turn, or a reason", "[fencing]") {
   const NodeId peer{2};
   ClusterView view;
   view.self = own;
-  view.effective.nodes = {{.id = own, .name = "server1"}, {.id = peer, .name = "server4"}};
+  view.effective.nodes = {{own, "server1", {}}, {peer, "server4", {}}};
   for (const NodeId id : {own, peer}) view.state.nodes[id].membership = Membership::joined;
   CHECK(turn_text(view, own).empty());  // a duetd of 0.6.0 has made the view
 
