@@ -115,9 +115,15 @@ void narrow_by_bound(const Board& board, const Chain& chain, Fit& fit) {
   std::vector<bool> met(board.placed.size(), false);
   for (const std::size_t i : board.unit_of(chain.front()).members) met[i] = true;
   std::vector<std::size_t> queue = chain;
+  std::set<std::size_t> left_out;
+  const auto waits_in_vain = [&](std::size_t index) {
+    return board.picture.orders[index].holds_back() && left_out.contains(board.picture.orders[index].first);
+  };
   for (std::size_t k = 0; k < queue.size(); ++k) {
     const std::size_t one = queue[k];
-    if (k >= chain.size() && !fit.narrow([&](std::size_t n) { return can_be_on(board, one, n); }, one)) {
+    if (k >= chain.size() && (std::ranges::any_of(board.resource(one).before, waits_in_vain) ||
+                              !fit.narrow([&](std::size_t n) { return can_be_on(board, one, n); }, one))) {
+      left_out.insert(one);
       ++fit.missing;
       continue;
     }

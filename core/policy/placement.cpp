@@ -67,6 +67,18 @@ void bind_leaders_of_instance(Board& board, std::size_t i) {
   }
 }
 
+/// If two resources that are bound to `leader` need different nodes, the earlier one wins. That must not be one that
+/// starts only after the other.
+void put_prerequisites_first(Board& board, std::size_t leader) {
+  const auto waits_for_sibling = [&](std::size_t index) {
+    const OrderEdge& order = board.picture.orders[index];
+    return order.holds_back() && order.first != leader && std::ranges::contains(board.bound[order.first], leader);
+  };
+  std::ranges::stable_partition(board.bound[leader], [&](std::size_t i) {
+    return std::ranges::none_of(board.resource(i).before, waits_for_sibling);
+  });
+}
+
 Board new_board(const Assessment& facts, const Lessons& lessons) {
   const Picture& picture = facts.picture;
   const std::size_t count = picture.resources.size();
@@ -95,6 +107,7 @@ Board new_board(const Assessment& facts, const Lessons& lessons) {
     for (std::size_t k = 1; k < unit.members.size(); ++k) bind(board, unit.members[k - 1], unit.members[k]);
   }
   for (std::size_t i = 0; i < count; ++i) bind_leaders_of_instance(board, i);
+  for (std::size_t i = 0; i < count; ++i) put_prerequisites_first(board, i);
   return board;
 }
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <ranges>
 
 #include "core/model/config/group_order.hpp"
 #include "core/policy/forecast.hpp"
@@ -147,7 +148,9 @@ TEST_CASE("check_plan: the plans of random clusters pass, and leave no operation
   const std::uint64_t cases = asked == nullptr ? 5000 : std::stoull(asked);
   const bool unordered = GENERATE(false, true);
   std::uint64_t valid = 0;
-  for (std::uint64_t seed = 1; seed <= cases; ++seed) {
+  std::vector<std::uint64_t> seeds{97391, 129020};  // rare clusters that have failed
+  seeds.append_range(std::views::iota(std::uint64_t{1}, cases + 1));
+  for (const std::uint64_t seed : seeds) {
     const RandomCluster cluster{seed};
     INFO("seed " << seed << "\n" << cluster.text());
     PolicyCase input = Scene::parse(cluster.text());
