@@ -550,7 +550,7 @@ const std::vector<FaultKind>& fault_kinds() {
       {"admin", "F52", "node", 0ms, 0ms, 0},
       {"change", "F52", "node", 0ms, 0ms, 0},
       {"word", "F52", "node", 0ms, 0ms, 0},
-      {"turns-lost", "F36", "node", 1s, 30s, 0},
+      {"turns-lost", "F36", "node", 1s, 30s, 0},    // drawn only by with_turns()
       {"below-floor", "F54", "node", 0ms, 0ms, 0},  // never drawn: a release that is too old, until its upgrade
       {"command", "F52", "node", 0ms, 0ms, 0},      // never drawn: written into plans by hand, with its words
       {"canary", "", "node", 0ms, 0ms, 0},          // never drawn: a mistake that the checkers must find
@@ -563,7 +563,7 @@ bool is_accident(const FaultKind& kind) {
 }
 
 bool is_drawn(const FaultKind& kind) {
-  return kind.name != "below-floor" && kind.name != "command" && kind.name != "canary";
+  return kind.name != "below-floor" && kind.name != "command" && kind.name != "canary" && kind.name != "turns-lost";
 }
 
 Plan draw_plan(std::uint64_t seed) {

@@ -74,7 +74,7 @@ TEST_CASE("fence_xvm metadata: the actions of the original in its order", "[xvm]
 TEST_CASE("fence_xvm metadata: it is XML that a manager reads", "[xvm]") {
   const auto read = parse_agent_metadata(xvm::metadata());
   REQUIRE(read);
-  CHECK(read->parameters.size() == 17);
+  CHECK(read->parameters.size() == 18);
   CHECK(xvm::metadata().find("<vendor-url>https://libvirt.org</vendor-url>") != std::string::npos);
 }
 

@@ -208,7 +208,7 @@ TEST_CASE("fence_xvm options: only what is answered here has no operation", "[xv
   CHECK(operation_of(Action::reboot) == Operation::reboot);
   CHECK_FALSE(operation_of(Action::metadata));
   CHECK_FALSE(operation_of(Action::validate_all));
-  CHECK(agent_parameters().size() == 17);
+  CHECK(agent_parameters().size() == 18);
 }
 
 TEST_CASE("fence_virt options: ipaddr selects TCP, and everything else is for the original", "[xvm]") {
