@@ -192,7 +192,9 @@ class Assessor {
           i, Reason::not_executed,
           formatted("{}; it may still run there: repair the agent, then '{}'", describe(*stop, node.name), cleanup));
     }
-    if (place.caused_fencing && place.activity == Activity::failed && place.failures.back().action == Action::probe) {
+    const bool ran_here_last = !resource.home && resource.state->last_node == node.id;
+    if (place.caused_fencing && !ran_here_last && place.activity == Activity::failed &&
+        place.failures.back().action == Action::probe) {
       // Its stop would fail as before, and would take the copy that serves on the other node down with it.
       return block_after_fencing(i, n, place.failures.back());
     }
