@@ -88,8 +88,8 @@ ClusterView cluster_view(const Parts& parts, Instant now, WallTime wall) {
   view.effective = services.config.effective();
   view.overrides = services.config.overrides();
   if (auto progress = services.fencer.progress(now); progress) view.fencing.push_back(std::move(*progress));
-  for (FencingProgress& one : view.fencing) one.last_error = parts.fencing.outlets.hosts.explain_order(one.last_error);
-  view.hosts = parts.fencing.outlets.hosts.all();
+  for (FencingProgress& one : view.fencing) one.last_error = parts.fencing.hosts.explain_order(one.last_error);
+  view.hosts = parts.fencing.hosts.all();
   view.devices = parts.fencing.devices.health(now);
   view.stops = parts.resources.operations.stops_under_way(now);
   view.retries = parts.resources.start_retries.times(now);

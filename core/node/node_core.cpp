@@ -58,7 +58,7 @@ NodeCore::Impl::Impl(NodeIdentity identity, const StoreImage& stored, std::vecto
   writer.sync_with_config(services.config.effective());
   base.delay.load(stored);
   fencing.refuted.load(stored);
-  fencing.outlets.hosts.load(stored);
+  fencing.hosts.load(stored);
   fencing.devices.load(writer, stored);
   if (!mutant::active("M33")) {
     fencing.evidence.load(stored);
@@ -103,7 +103,7 @@ void NodeCore::Impl::handle(const Event& event) {
           },
           [&](const ExecReplied& replied) { executor_replied(replied.reply); },
           [&](const HostNoticed& host) {
-            if (host.notice.running_in_lane) return fencing.common_host.noticed(host.notice);
+            if (host.notice.running_in_lane) return members.common_host.noticed(host.notice);
             fencing.power.noticed(host.notice);
           },
           [&](const AdminAsked& asked) { ask(asked); },

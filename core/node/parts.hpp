@@ -9,10 +9,10 @@
 #include "core/node/config/lifetimes.hpp"
 #include "core/node/config/provisional_standby.hpp"
 #include "core/node/config/unconfirmed.hpp"
-#include "core/node/fencing/host_turn.hpp"
 #include "core/node/fencing/overdue_peer.hpp"
 #include "core/node/fencing/power_inquiry.hpp"
 #include "core/node/members/fencing.hpp"
+#include "core/node/members/host_turn.hpp"
 #include "core/node/members/lone_start.hpp"
 #include "core/node/members/own_fitness.hpp"
 #include "core/node/members/succession.hpp"
@@ -62,15 +62,6 @@ struct ConfigParts {
   Dampening dampening{services};
 };
 
-/// The peer's outlets, and the hosts that answer for them.
-struct OutletParts {
-  Services& services;
-  BaseParts& base;
-  RefutedDevices& refuted;
-  KnownHosts hosts{services};
-  PlugCheck plugs{services, base.heartbeat, refuted, hosts};
-};
-
 /// Evidence and fence devices.
 struct FencingParts {
   Services& services;
@@ -85,12 +76,12 @@ struct FencingParts {
   SbdGuard sbd{services};
   DlmRequests dlm{services, base.heartbeat, base.turns};
   RefutedDevices refuted{services, base.heartbeat};
-  OutletParts outlets{services, base, refuted};
-  DeviceMonitor devices{services, agents, refuted, outlets.plugs, outlets.hosts};
+  KnownHosts hosts{services};
+  PlugCheck plugs{services, base.heartbeat, refuted, hosts};
+  DeviceMonitor devices{services, agents, refuted, plugs, hosts};
   UnfenceController unfencing{services, base.planner, base.heartbeat, base.self_fence, manual, agents, devices};
   PowerStateCheck power{services, base.heartbeat, evidence, refuted};
   OverduePeerCheck overdue{services, base.heartbeat, power};
-  CommonHostCheck common_host{services};
   DeviceTester trials{services, config.requests, refuted, devices};
   PowerInquiry inquiry{services};
 };
@@ -136,9 +127,9 @@ struct MemberParts {
   LeaveInquiry leave_inquiry{services, fencing.evidence};
   FenceFacts fence_facts{services,       base.filter,      base.transport, base.planner, base.heartbeat, base.turns,
                          fencing.manual, fencing.evidence, fencing.power,  join,         leave_inquiry};
-  FenceController fence_controller{services,        fencing.history,     fencing.evidence,
-                                   fencing.devices, fencing.common_host, fencing.sbd,
-                                   fence_facts,     base.delay,          fencing.outlets.hosts};
+  CommonHostCheck common_host{services};
+  FenceController fence_controller{services,    fencing.history, fencing.evidence, fencing.devices, common_host,
+                                   fencing.sbd, fence_facts,     base.delay,       fencing.hosts};
   HostTurn host_turn{services, base.planner, base.heartbeat, base.turns, fencing.manual};
   Succession succession{services, base.turns, fencing.sbd, fencing.unfencing};
   LoneStart lone_start{services, fence_facts};

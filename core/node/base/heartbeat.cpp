@@ -50,15 +50,11 @@ void TickGaps::note_tick(Instant now) {
 }
 
 void Heartbeat::send_tick() {
-  Tick tick;
+  Tick tick = reports_;
   tick.number = ++last_number_;
   tick.alert_problems = alert_problems_.own();
   if (joined_at_) tick.joined_for_ms = (now() - *joined_at_) / 1ms;
-  tick.awaits_unfencing = awaits_unfencing_;
-  tick.fitness = fitness_;
-  tick.delay = delay_;
-  tick.turn = turn_;
-  if (turn_.state == TurnState::promised) last_promise_ = tick.number;
+  if (tick.turn.state == TurnState::promised) turns_.last_promise = tick.number;
   const auto newest =
       unsent_outages_.end() - std::min<std::ptrdiff_t>(std::ssize(unsent_outages_), OutageRecord::per_tick);
   tick.outages.assign(newest, unsent_outages_.end());
@@ -113,13 +109,13 @@ void Heartbeat::apply(NodeId sender, const Tick& tick) {
     peer_gaps_.note_tick(now());
     compare_digests(sender, tick);
     note_peer_position(tick);
-    if (std::exchange(peer_turn_, tick.turn) != tick.turn) step_.status_changed();
+    if (std::exchange(turns_.of_peer, tick.turn) != tick.turn) step_.status_changed();
     std::uint64_t newest_own = 0;
     for (AppliedTick& named : ticks_) {
       if (named.sender == self()) newest_own = named.number;
       if (named.sender != tick.digest_sender || named.number != tick.digest_number) continue;
       named.peer_has_it = true;
-      confirmed_ = std::max(confirmed_, newest_own);
+      turns_.confirmed = std::max(turns_.confirmed, newest_own);
     }
   }
   const NodeId favoured = planner_.favoured();
@@ -222,17 +218,17 @@ bool Heartbeat::is_accepted_by(NodeId other) const {
 }
 
 void Heartbeat::report_fitness(const Fitness& fitness) {
-  fitness_ = fitness;
+  reports_.fitness = fitness;
   send_now();
 }
 
 void Heartbeat::report_delay(DelayReport report) {
-  if (report != delay_) send_now();
-  delay_ = std::move(report);
+  if (report != reports_.delay) send_now();
+  reports_.delay = std::move(report);
 }
 
 void Heartbeat::report_turn(const TurnReport& report) {
-  if (std::exchange(turn_, report) != report) send_now();
+  if (std::exchange(reports_.turn, report) != report) send_now();
 }
 
 void Heartbeat::report_alert_problems(const std::vector<std::string>& problems) {

@@ -65,21 +65,23 @@ class Heartbeat : public Component {
   /// this node sent since its last pause, the peer had not fenced this node by then.
   [[nodiscard]] bool is_accepted_by(NodeId other) const;
   /// Whether the peer has a heartbeat of this process that is newer than all with a promise.
-  [[nodiscard]] bool peer_knows_no_promise() const { return confirmed_ > last_promise_; }
+  [[nodiscard]] bool peer_knows_no_promise() const { return turns_.confirmed > turns_.last_promise; }
   /// Of the peer's newest heartbeat. It outlasts the peer's loss.
-  [[nodiscard]] const TurnReport& peer_turn() const { return peer_turn_; }
+  [[nodiscard]] const TurnReport& peer_turn() const { return turns_.of_peer; }
   void forget_ticks();
 
   /// The following reports are sent with the heartbeats.
-  void report_unfencing(bool pending) { awaits_unfencing_ = pending; }
+  void report_unfencing(bool pending) { reports_.awaits_unfencing = pending; }
   void report_fitness(const Fitness& fitness);
   void report_delay(DelayReport report);
   void report_turn(const TurnReport& report);
   /// The newest records go first. Those that are unsent at the end of an epoch are dropped.
   void report_outage(const OutageRecord& outage);
-  [[nodiscard]] const Fitness& fitness() const { return fitness_; }
+  [[nodiscard]] const Fitness& fitness() const { return reports_.fitness; }
   /// The shared state lacks this node's newest fitness while no heartbeats are sent, as in solo mode.
-  [[nodiscard]] const Fitness& fitness_of(NodeId id) const { return id == self() ? fitness_ : state_.node(id).fitness; }
+  [[nodiscard]] const Fitness& fitness_of(NodeId id) const {
+    return id == self() ? reports_.fitness : state_.node(id).fitness;
+  }
   void report_alert_problems(const std::vector<std::string>& problems);
   [[nodiscard]] std::vector<std::string> alert_problems() const { return alert_problems_.current(state_); }
   /// For display: when the peer has joined, which may be before this process began.
@@ -109,6 +111,12 @@ class Heartbeat : public Component {
     Instant first;  ///< when the peer first reported this position
     Instant last;
   };
+  struct Turns {
+    TurnReport of_peer;
+    std::uint64_t last_promise = 0;  ///< the newest own heartbeat with a promise
+    std::uint64_t confirmed = 0;     ///< the newest own heartbeat that the peer is known to have
+  };
+
   void send_tick();
   void note_joins();
   void note_peer_position(const Tick& tick);
@@ -133,14 +141,9 @@ class Heartbeat : public Component {
   TickGaps peer_gaps_;
   std::string stall_warning_;
   AlertProblems alert_problems_;
-  Fitness fitness_;
-  DelayReport delay_;
-  TurnReport turn_;
-  TurnReport peer_turn_;
-  std::uint64_t last_promise_ = 0;  ///< the newest own heartbeat with a promise
-  std::uint64_t confirmed_ = 0;     ///< the newest own heartbeat that the peer is known to have
+  Tick reports_{.digest_sender = {}, .awaits_unfencing = true};  ///< what each heartbeat repeats
+  Turns turns_;
   std::vector<OutageRecord> unsent_outages_;
-  bool awaits_unfencing_ = true;
 };
 
 }  // namespace duet::node

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // See common_host.hpp.
-#include "core/node/fencing/common_host.hpp"
+#include "core/node/members/common_host.hpp"
 
 #include "core/base/mutant.hpp"
 #include "core/model/config/fence_cover.hpp"

@@ -5,7 +5,7 @@
 
 #include <optional>
 
-#include "core/node/fencing/host_proof.hpp"
+#include "core/node/members/host_proof.hpp"
 #include "core/node/services/component.hpp"
 
 namespace duet::node {

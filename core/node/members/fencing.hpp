@@ -2,9 +2,9 @@
 // FenceController: gives the current cause to the fencer, runs its agents, and turns its success into evidence.
 #pragma once
 
-#include "core/node/fencing/common_host.hpp"
 #include "core/node/fencing/devices.hpp"
 #include "core/node/fencing/sbd_guard.hpp"
+#include "core/node/members/common_host.hpp"
 #include "core/node/members/fence_facts.hpp"
 
 namespace duet::node {

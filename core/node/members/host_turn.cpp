@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // See host_turn.hpp.
-#include "core/node/fencing/host_turn.hpp"
+#include "core/node/members/host_turn.hpp"
 
 #include <algorithm>
 #include <utility>

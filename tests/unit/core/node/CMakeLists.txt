@@ -10,8 +10,8 @@ duet_test(node_test LABEL unit
           config/commits_test.cpp config/dampening_test.cpp config/failed_stops_test.cpp config/large_proposals_test.cpp
           config/lifetimes_test.cpp config/local_resources_test.cpp config/overrides_test.cpp
           config/provisional_standby_test.cpp config/request_table_test.cpp config/unconfirmed_test.cpp
-          fencing/agent_catalog_test.cpp fencing/host_turn_test.cpp
-          fencing/common_host_test.cpp fencing/devices_test.cpp
+          fencing/agent_catalog_test.cpp members/host_turn_test.cpp
+          members/common_host_test.cpp fencing/devices_test.cpp
           fencing/dlm_requests_test.cpp fencing/evidence_test.cpp fencing/fence_history_test.cpp
           fencing/known_hosts_test.cpp
           fencing/fencing_causes_test.cpp fencing/notices_test.cpp fencing/overdue_peer_test.cpp
