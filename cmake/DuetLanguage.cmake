@@ -24,6 +24,9 @@ endif()
 # The nodes have their distribution's C++ library, which is older. libgcc stays shared: exceptions pass through the
 # distribution's libraries, and that works only with one unwinder.
 add_link_options(-static-libstdc++)
+# libgcc's arithmetic comes from its archive, which has no unwinder. std::format converts 16-bit floats, which the
+# libgcc of Debian 12 cannot.
+string(APPEND CMAKE_CXX_STANDARD_LIBRARIES " -lgcc")
 # Those libraries bring the older C++ library with them. They must still use the program's new and delete, or they would
 # miss its handler for a lack of memory, and the simulator's allocator.
 add_link_options("LINKER:--export-dynamic-symbol=_Zn[wa]*,--export-dynamic-symbol=_Zd[la]*")
