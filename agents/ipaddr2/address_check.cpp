@@ -33,7 +33,7 @@ bool keep_only_raw_sockets() {
 }
 
 int give_up(const std::string& why, int code) {
-  std::fputs(duet::formatted("duet-address-check: {}\n", why).c_str(), stderr);
+  static_cast<void>(std::fputs(duet::formatted("duet-address-check: {}\n", why).c_str(), stderr));
   return code;
 }
 
@@ -45,7 +45,7 @@ int ask(std::span<char*> words) {
   const auto network = duet::net::read_network();
   if (!network) return give_up(network.error().what, EX_OSERR);
   for (const std::string& line : duet::ipaddr2::answer_lines(*network, questions))
-    std::fputs(duet::formatted("{}\n", line).c_str(), stdout);
+    static_cast<void>(std::fputs(duet::formatted("{}\n", line).c_str(), stdout));
   return 0;
 }
 
@@ -69,10 +69,10 @@ int main(int argc, char** argv) {
   if (!network) return give_up(network.error().what, EX_OSERR);
   Neighbourhood neighbours;
   for (const Rival& rival : find_rivals(neighbours, *network, addresses)) {
-    std::fputs(
+    static_cast<void>(std::fputs(
         duet::formatted("{} is also in use by {} on {}\n", rival.address.to_string(), to_string(rival.mac), rival.link)
             .c_str(),
-        stdout);
+        stdout));
     to_announce.erase(rival.address);
   }
   // Read again, because an address may have moved during the question.

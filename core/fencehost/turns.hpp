@@ -28,7 +28,7 @@ class Turns {
     std::optional<std::uint32_t> run;
     Instant since;  ///< when `run` was first seen
     Instant asked;
-    xvm::TurnQuestion::Kind holder{};
+    xvm::TurnQuestion::Kind holder = xvm::TurnQuestion::Kind::ready;
     Instant until;
   };
   std::map<std::string, Record> records_;  ///< by UUID; at most one for each domain of the host

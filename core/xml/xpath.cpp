@@ -6,6 +6,7 @@
 #include <libxml/xpath.h>
 
 #include <memory>
+#include <ranges>
 #include <span>
 
 #include "core/base/escape.hpp"
@@ -55,9 +56,7 @@ std::string element_text(xmlNode* element) {
 
 Result<std::vector<std::string>> xml_matches(std::string_view document, const std::string& path) {
   const auto found = DUET_TRY(select_elements(document, path));
-  std::vector<std::string> texts;
-  for (xmlNode* element : found.elements) texts.push_back(element_text(element));
-  return texts;
+  return found.elements | std::views::transform(element_text) | std::ranges::to<std::vector>();
 }
 
 Result<std::string> xml_without(std::string_view document, const std::string& path) {

@@ -41,6 +41,6 @@ int main(int argc, char** /*argv*/) {
       argc > 1 || isatty(STDOUT_FILENO) == 1
           ? duet::Result<void>{duet::fail(duet::Errc::invalid_argument, "it is started by systemd; see duet-alertd(8)")}
           : write_setup();
-  if (!done) std::fputs(formatted("duet-alert-config: {}\n", done.error().what).c_str(), stderr);
+  if (!done) static_cast<void>(std::fputs(formatted("duet-alert-config: {}\n", done.error().what).c_str(), stderr));
   return done ? 0 : 1;
 }

@@ -37,15 +37,16 @@ int run_program(int argc, char** argv, const char* name, const char* purpose, co
   if (argc > 1) {
     const std::string_view option = argc == 2 ? argv[1] : "";
     if (option == "--version") {
-      std::fputs(formatted("{} {}\n", name, DUET_VERSION).c_str(), stdout);
+      static_cast<void>(std::fputs(formatted("{} {}\n", name, DUET_VERSION).c_str(), stdout));
       return 0;
     }
     const bool help = option == "--help" || option == "-h";
-    std::fputs(formatted("{0}: {1}. Started by systemd ({0}.socket).\nIts only options are --help and --version; see "
-                         "duet-alertd(8).\n",
-                         name, purpose)
-                   .c_str(),
-               help ? stdout : stderr);
+    static_cast<void>(std::fputs(
+        formatted("{0}: {1}. Started by systemd ({0}.socket).\nIts only options are --help and --version; see "
+                  "duet-alertd(8).\n",
+                  name, purpose)
+            .c_str(),
+        help ? stdout : stderr));
     return help ? 0 : EX_USAGE;
   }
   prctl(PR_SET_DUMPABLE, 0, 0, 0, 0);  // secrets are in memory

@@ -32,7 +32,7 @@ std::string setting(const char* name) {
 }
 
 int failed(const std::string& why, int status = EX_TEMPFAIL) {
-  std::fputs(formatted("{}\n", why).c_str(), stdout);
+  static_cast<void>(std::fputs(formatted("{}\n", why).c_str(), stdout));
   return status;
 }
 

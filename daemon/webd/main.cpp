@@ -28,10 +28,10 @@ constexpr int bad_options = 64;
 constexpr int bad_files = 78;
 
 int complain(const Error& error, int status) {
-  std::fputs(formatted("duet-webd: {}{}{}\n", error.what, error.why.empty() ? "" : ": " + error.why,
-                       error.fix.empty() ? "" : " (" + error.fix + ")")
-                 .c_str(),
-             stderr);
+  static_cast<void>(std::fputs(formatted("duet-webd: {}{}{}\n", error.what, error.why.empty() ? "" : ": " + error.why,
+                                         error.fix.empty() ? "" : " (" + error.fix + ")")
+                                   .c_str(),
+                               stderr));
   return status;
 }
 

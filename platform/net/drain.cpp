@@ -140,9 +140,8 @@ Result<std::vector<UniqueFd>> hold_back_connections(const std::set<IpAddress>& a
     tables.back().push_back(address);
   }
   std::vector<UniqueFd> filters;
-  for (const std::vector<IpAddress>& table : tables) {
-    filters.push_back(DUET_TRY(add_filter(table)));
-  }
+  filters.reserve(tables.size());
+  for (const std::vector<IpAddress>& table : tables) filters.push_back(DUET_TRY(add_filter(table)));
   return filters;
 }
 

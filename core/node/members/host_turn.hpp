@@ -42,7 +42,7 @@ class HostTurn : public Component {
   using Kind = xvm::TurnQuestion::Kind;
   struct Call {
     std::uint64_t run = 0;
-    Kind kind{};
+    Kind kind = Kind::ready;
     Instant sent;
     std::uint64_t outlet = 0;
   };

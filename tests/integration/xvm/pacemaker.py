@@ -48,7 +48,7 @@ STEPS = [
     ("wrong-name", "stonith_admin -R w -a fence_xvm -o pcmk_host_map=server9:Vm1 && stonith_admin -t 10 -F server9"),
 ]
 EXPECTED = {  # exit code and a word of the output
-    "metadata": (0, "17"), "register": (0, ""), "query": (0, ""), "covers": (0, "mapped"),
+    "metadata": (0, "18"), "register": (0, ""), "query": (0, ""), "covers": (0, "mapped"),
     "off": (2, "Status: OFF"), "on": (0, "Status: ON"), "reboot": (0, "Status: ON"), "deregister": (0, ""),
     "with-port": (0, ""), "listed": (0, "plain"), "listed-by-uuid": (0, "plain"), "not-listed": (0, "0 fence devices"),
     "own-port": (2, "Status: OFF"), "wrong-name": (None, ""),
