@@ -125,3 +125,8 @@ def drop_all(settings: Settings, port: str) -> None:
         chain in {{ type filter hook egress device "{port}" priority 0; policy drop; }}
     }}"""
     procs.run(inside(settings, ["nft", rules]))
+
+
+def stop_dropping(settings: Settings) -> None:
+    """Ends drop_all()."""
+    procs.run(inside(settings, ["nft", "delete", "table", "netdev", "lost"]))

@@ -4,7 +4,7 @@
 from harness import race
 from harness.runner import expect, figure
 from harness.watch import Watch
-from lab import fencehost
+from lab import fencehost, network
 
 TURN = "the host has given this node the turn"
 
@@ -86,5 +86,8 @@ def test_one_host(c):
     """On one host, the turn spares the short wait after a fault that the host cannot see."""
     c.ready("server1")
     race.wait_for_turns(c)
-    said = _lose(c, "one host, network down inside", _take_network_down, 4)
+    try:
+        said = _lose(c, "one host, dropped packets", lambda node: network.drop_all(node.host, node.port()), 4)
+    finally:
+        network.stop_dropping(c.server1.host)
     expect(TURN in said, said)
