@@ -9,6 +9,7 @@
 #include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/model/reports/outcome_text.hpp"
+#include "core/xvm/turn.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/log/log.hpp"
 
@@ -125,17 +126,20 @@ void TransientRuns::take_result(std::uint64_t id, std::optional<RunResult> resul
 }
 
 void TransientRuns::run(const RunFenceAgent& order) {
-  log::write(log::Level::info, formatted("{} {} begins (run {})", escape_line(order.agent, 64),
-                                         escape_line(order.action, 32), order.run));
+  // A question for the turn comes every few seconds, and duetd logs what follows from its answer.
+  const bool turn = order.parameters.contains(xvm::turn_parameter);
+  const log::Level level = turn ? log::Level::debug : log::Level::info;
+  log::write(level, formatted("{} {} begins (run {})", escape_line(order.agent, 64), escape_line(order.action, 32),
+                              order.run));
   // Not the parameters: only its secrets are still needed, to take them out of what the agent says.
   RunFenceAgent kept = order;
   kept.parameters.clear();
   const std::vector<std::string> secrets = secrets_of(order.parameters, settings_);
-  Run* const run = start(order.run, fence_command(order, settings_), [this, kept, secrets](const RunResult& result) {
+  Run* const run = start(order.run, fence_command(order, settings_), [=, this](const RunResult& result) {
     OpOutcome outcome = fence_outcome(kept, result);
-    agent_log_.write({kept.agent, kept.action, kept.action == "monitor", !outcome.reason.empty()},
+    agent_log_.write({kept.agent, kept.action, turn || kept.action == "monitor", !outcome.reason.empty()},
                      hide_secrets(result.err, secrets), boot_now());
-    log_with_reason(log::Level::info,
+    log_with_reason(level,
                     formatted("{} {}: {}, exit code {}, {} ms", kept.agent, kept.action,
                               op_status_words(outcome.status), outcome.exit_code, outcome.took_ms),
                     outcome.reason, {kept.agent});

@@ -86,6 +86,8 @@ def test_one_host(c):
     """On one host, the turn spares the short wait after a fault that the host cannot see."""
     c.ready("server1")
     race.wait_for_turns(c)
+    routine = c.sh("server1", "journalctl -u duet-execd")
+    expect("status: done, exit code 6" not in routine, f"the questions for the turn fill the journal: {routine}")
     try:
         said = _lose(c, "one host, dropped packets", lambda node: network.drop_all(node.host, node.port()), 4)
     finally:
