@@ -8,6 +8,7 @@ include(DuetVersion)
 project(duet VERSION ${duet_version} LANGUAGES CXX)
 
 include(CTest)
+set(CMAKE_TEST_BUILD_DEPENDS ON)  # the targets test_prep/NAME, for `tools/test NAME`; only read in this folder
 include(DuetLanguage)
 include(DuetOptions)
 include(DuetDependencies)

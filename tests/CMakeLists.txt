@@ -1,6 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
 # tests: mirrored under unit/, plus simulator, checkers, integration and architecture rules.
-set(CMAKE_TEST_BUILD_DEPENDS ON)  # the targets test_prep/NAME, for `tools/test NAME`
 set(CMAKE_UNITY_BUILD OFF)  # but for the programs of duet_test(), and the simulator where the preset says so
 add_subdirectory(plancheck)
 add_subdirectory(unit)

@@ -6,3 +6,8 @@ foreach(test bootable build distribution judge lint preinst prerequisites record
   set_tests_properties(tools.${test} PROPERTIES LABELS tools TIMEOUT 900
     ENVIRONMENT "PYTHONPATH=${PROJECT_SOURCE_DIR}/tools:${PROJECT_SOURCE_DIR}/tests/e2e")
 endforeach()
+if(CMAKE_GENERATOR STREQUAL "Ninja")
+  # `tools/test NAME` builds these targets.
+  add_test(NAME tools.targets COMMAND "${CMAKE_MAKE_PROGRAM}" -C "${PROJECT_BINARY_DIR}" -t query test_prep/tools.suite)
+  set_tests_properties(tools.targets PROPERTIES LABELS tools)
+endif()
