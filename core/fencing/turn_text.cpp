@@ -3,6 +3,7 @@
 #include "core/fencing/turn_text.hpp"
 
 #include "core/base/format.hpp"
+#include "core/model/options/options.hpp"
 
 namespace duet {
 
@@ -37,6 +38,8 @@ const char* why_without_turn(TurnState state) {
 
 std::string turn_text(const ClusterView& view, NodeId node) {
   if (view.own_turn == TurnState::unknown || view.state.node(node).membership != Membership::joined) return {};
+  const ClusterOptions options = cluster_options(view.effective);
+  if (!options.stonith_enabled || options.maintenance_mode) return {};
   TurnState state = node == view.self ? view.own_turn : view.peer_turn;
   // A peer of 0.6.0, and one without such a device, report nothing.
   const bool is_shared = view.own_turn == TurnState::older_peer || view.own_turn == TurnState::no_device;
@@ -46,6 +49,9 @@ std::string turn_text(const ClusterView& view, NodeId node) {
     return formatted(
         "the host of {0} gives the turn to fence: if {0} hangs or is cut off, it is fenced without a delay", name);
   }
+  if (options.priority_fencing_delay == Duration{0})
+    return formatted(
+        "with priority-fencing-delay=0, {} has neither a turn nor slots, so a split can power both nodes off", name);
   return formatted("the host of {} gives no turn to fence, so the fencing slots apply: {}", name,
                    why_without_turn(state));
 }

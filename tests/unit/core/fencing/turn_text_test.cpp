@@ -20,6 +20,15 @@ TEST_CASE("turn text: each member has the turn, or a reason", "[fencing]") {
   CHECK_THAT(turn_text(view, own), Catch::Contains("if server1 hangs or is cut off, it is fenced without a delay"));
   CHECK_THAT(turn_text(view, peer), Catch::Contains("server4 gives no turn") && Catch::Contains("fence_virtd"));
 
+  view.effective.properties = {{"priority-fencing-delay", "0"}};
+  CHECK_THAT(turn_text(view, peer), Catch::Contains("a split can power both nodes off"));
+  for (const Attributes& no_fencing :
+       {Attributes{{"maintenance-mode", "true"}}, Attributes{{"stonith-enabled", "false"}}}) {
+    view.effective.properties = no_fencing;
+    CHECK(turn_text(view, own).empty());
+  }
+  view.effective.properties.clear();
+
   view.own_turn = TurnState::older_peer;
   view.peer_turn = TurnState::unknown;
   CHECK_THAT(turn_text(view, peer), Catch::Contains("before 0.7.0"));
