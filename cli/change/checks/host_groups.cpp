@@ -35,6 +35,15 @@ std::set<std::string> link_addresses_in(const setup::ConfEntry& conf, const std:
   return addresses;
 }
 
+/// A right of such an address would pass to whoever has it next.
+bool is_floating(const ClusterConfig& config, const std::string& address) {
+  return std::ranges::any_of(config.primitives, [&](const Primitive& one) {
+    const char* name = one.agent.address_parameter();
+    const auto value = name == nullptr ? one.parameters.end() : one.parameters.find(name);
+    return value != one.parameters.end() && net::parse_address(value->second) == net::parse_address(address);
+  });
+}
+
 }  // namespace
 
 std::set<std::string> former_addresses(Shell& shell, const setup::ConfEntry& before, const setup::ConfEntry& after) {
@@ -67,11 +76,13 @@ Outcome<std::string> host_domains(Shell& shell, const std::vector<HostMapEntry>&
                     .what = formatted("the map names {}, which is not a node of this cluster", cited(entry.node)),
                     .fix = "--fence-map=\"NODE:VM;NODE2:VM2\", with the names that 'duet status' shows"});
   }
+  const auto view = shell.view();
   std::vector<std::string> entries;
   for (const NodeOutcome& node : described.nodes) {
     if (!node.facts) return failure(node.error ? to_failure(*node.error) : Failure{.what = node.node + " is silent"});
     for (const AddressFact& fact : node.facts->addresses) {
       const std::string address = fact.address.substr(0, fact.address.find('/'));
+      if (view && is_floating((*view)->effective, address)) continue;
       for (const auto& domain : domains_for(map, node.node)) entries.push_back(formatted("{}:{}", address, domain));
     }
   }
