@@ -6,7 +6,7 @@ A panic (also without a panic device, and with kdump), the network taken down fr
 import functools
 import time
 
-from harness import checkers
+from harness import checkers, race
 from harness.lives import Lives
 from harness.runner import expect, figure
 from harness.watch import Watch
@@ -52,14 +52,18 @@ def test_panic_of_the_active_machine(c):
 
 def test_panic_device_and_kdump(c):
     """A crashed machine is taken over with any setup. It stops by itself only with a panic device and without kdump;
-    otherwise doctor says why, and the machine is powered off first."""
+    otherwise doctor says why, and the machine is powered off first, without the fencing delay."""
     c.ready("server1")
     c.pair()
     for setup in in_turn(c.server1, [DEVICE, NO_DEVICE, KDUMP, KDUMP_NOTIFIERS]):
         said = c.duet("server1", "doctor fence -v", check=False, timeout=300).stdout
         finding = "has a panic device" if setup.device else "virt-xml Node1 --add-device --panic model=isa"
         expect(finding in said and ("kdump keeps" in said) == setup.kdump, f"{setup.name}: {said}")
+        race.wait_for_turns(c)
+        began = c.now()
         seen = taken_over(c, c.server1.panic)
+        said = c.sh("server4", f"journalctl -u duetd --since @{began:.3f}")
+        expect(setup == DEVICE or race.TURN in said, f"{setup.name}: {said}")
         fenced = next(line for _, line in seen.fence if fencehost.seen_off(line) == "Node1")
         expect(("was running" in fenced) == (setup != DEVICE), f"{setup.name}: {fenced}")
         figure(f"kernel panic, {setup.name} (token 10 s): outage in all", seen.gap())

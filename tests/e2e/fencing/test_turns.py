@@ -2,11 +2,10 @@
 """The turn from the host: a takeover without the fencing delay, on two hosts and on one, and when the slots apply."""
 
 from harness import race
+from harness.race import TURN
 from harness.runner import expect, figure
 from harness.watch import Watch
 from lab import fencehost, network
-
-TURN = "the host has given this node the turn"
 
 
 def _lose(c, what, harm, limit):

@@ -12,6 +12,7 @@ from . import bmc, links
 from .watch import Watch
 
 LONGEST_PAUSE = 0.25  # seconds between two looks of the sampler; beyond that it proves nothing
+TURN = "the host has given this node the turn"  # in the journal of the node that fences
 
 
 @dataclass
