@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <ranges>
 
 #include "cli/words/words.hpp"
 #include "core/agentapi/fence_error.hpp"
@@ -12,6 +13,7 @@
 #include "core/base/firewall_ports.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
+#include "core/fencing/device.hpp"
 #include "core/message/silent_host.hpp"
 #include "core/model/config/virt_agent.hpp"
 #include "core/xvm/agent_options.hpp"
@@ -324,8 +326,13 @@ int weight(TrialFault fault) {
 
 std::vector<NodeHost> proven_hosts(const ClusterView& view, const FenceDevice& device) {
   const FenceDevice* configured = view.effective.device(device.id);
-  if (configured == nullptr || configured->agent != device.agent || configured->parameters != device.parameters)
-    return {};
+  if (configured == nullptr) return {};
+  const auto outlets = [&](const FenceDevice& settings, const Node& node) {
+    return device_steps(view.effective, settings, node) | std::views::transform(outlet_digest) |
+           std::ranges::to<std::vector>();
+  };
+  const auto is_asked_alike = [&](const Node& node) { return outlets(*configured, node) == outlets(device, node); };
+  if (!std::ranges::all_of(view.effective.nodes, is_asked_alike)) return {};
   std::vector<NodeHost> hosts = view.hosts;
   std::erase_if(hosts, [&](const NodeHost& host) { return host.device != device.id; });
   return hosts;

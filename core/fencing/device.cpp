@@ -11,6 +11,7 @@
 #include "core/fencing/device_parameters.hpp"
 #include "core/fencing/device_use.hpp"
 #include "core/model/config/fence_cover.hpp"
+#include "core/model/config/virt_agent.hpp"
 #include "core/model/options/options.hpp"
 #include "core/model/score.hpp"
 
@@ -263,6 +264,12 @@ RunFenceAgent agent_call(const DeviceStep& step, const std::string& target_name,
   call.parameters = step.parameters;
   call.parameters["nodename"] = target_name;
   call.timeout = timeout;
+  return call;
+}
+
+RunFenceAgent quick_status_call(const DeviceStep& step, const std::string& target_name, std::uint64_t run) {
+  RunFenceAgent call = agent_call(step, target_name, step.status_action, step.status_timeout, run);
+  if (is_virt_agent(step.agent)) call.parameters["timeout"] = "2";
   return call;
 }
 

@@ -85,6 +85,11 @@ struct DelaySpread {
 [[nodiscard]] RunFenceAgent agent_call(const DeviceStep& step, const std::string& target_name,
                                        const std::string& action, Duration timeout, std::uint64_t run);
 
+/// A question for the power state for which fence_xvm waits only 2 s, whatever the device says: a host that lives
+/// answers in milliseconds.
+[[nodiscard]] RunFenceAgent quick_status_call(const DeviceStep& step, const std::string& target_name,
+                                              std::uint64_t run);
+
 /// The health check of a device (`monitor`), with pcmk_monitor_timeout, else the time-out of its monitor operation.
 [[nodiscard]] RunFenceAgent monitor_call(const ClusterConfig& config, const FenceDevice& device, std::uint64_t run);
 

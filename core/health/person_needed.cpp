@@ -55,14 +55,23 @@ std::string waiting_text(std::vector<std::string> services) {
   return formatted("{} and {} wait", join(services, ", "), last);
 }
 
+/// A node that has started alone does not repeat an administrator's fencing, so only the history tells of that.
+bool has_failed_to_fence(const ClusterView& view, NodeId node) {
+  const auto progress = std::ranges::find(view.fencing, node, &FencingProgress::target);
+  if (progress != view.fencing.end() && progress->has_failed) return true;
+  const bool is_alone = progress == view.fencing.end() ? view.waiting_for_all : progress->cause == CauseKind::startup;
+  const auto last = std::ranges::find_last(view.state.fencing, node, &FenceEvent::target);
+  return is_alone && silent_host_of(view, node) != nullptr && !last.empty() &&
+         last.front().outcome == FenceOutcome::failed;
+}
+
 }  // namespace
 
 std::optional<Finding> call_for_person(const ClusterView& view, const Plan& plan, const StatusModel& model) {
-  const auto fencing = std::ranges::find(view.fencing, true, &FencingProgress::has_failed);
+  const auto lost = std::ranges::find_if(
+      model.nodes, [&](const NodeStatus& node) { return node.unclean && has_failed_to_fence(view, node.id); });
   // The peer of a node without a network is probably serving, and must not be confirmed as off.
-  if (fencing == view.fencing.end() || cut_off(view) != nullptr) return std::nullopt;
-  const auto lost = std::ranges::find(model.nodes, fencing->target, &NodeStatus::id);
-  if (lost == model.nodes.end() || !lost->unclean) return std::nullopt;
+  if (lost == model.nodes.end() || cut_off(view) != nullptr) return std::nullopt;
   const std::vector<std::string> services = waiting_services(view, plan, model);
   if (services.empty()) return std::nullopt;
   const NodeHost* host = silent_host_of(view, lost->id);

@@ -473,7 +473,10 @@ std::string fencing_clause(const ClusterView& view, NodeId target) {
                                      [&](const FencingProgress& p) { return p.target == target; });
   const ClusterOptions options = cluster_options(view.effective);
   if (progress == view.fencing.end()) {
-    return options.stonith_enabled ? "is unreachable and not confirmed to be off" : "is unreachable";
+    if (!options.stonith_enabled) return "is unreachable";
+    const NodeHost* host = cut_off(view) == nullptr ? silent_host_of(view, target) : nullptr;
+    return "is unreachable and not confirmed to be off" +
+           (host == nullptr ? "" : ": " + silent_host_text(host->address, view.effective.node_name(target)));
   }
   if (progress->attempts == 0 || progress->last_error.empty()) {
     const std::string state = progress->next_try_ms > 0

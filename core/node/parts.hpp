@@ -83,7 +83,7 @@ struct FencingParts {
   PowerStateCheck power{services, base.heartbeat, evidence, refuted};
   OverduePeerCheck overdue{services, base.heartbeat, power};
   DeviceTester trials{services, config.requests, refuted, devices};
-  PowerInquiry inquiry{services};
+  PowerInquiry inquiry{services, hosts};
 };
 
 /// Operations of resources.

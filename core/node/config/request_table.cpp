@@ -129,7 +129,7 @@ void RequestTable::fencing_ended(const FenceEvent& event) {
   AdminReply reply;
   if (event.outcome == FenceOutcome::failed) {
     reply.error = Error{Errc::refused, formatted("fencing {} failed", name_of(event.target)), event.detail,
-                        "fencing of an unreachable node is retried until it succeeds; see: duet stonith history"};
+                        "to see whether Duet tries again: duet why " + name_of(event.target)};
   }
   std::erase_if(waiting_, [&](const auto& item) {
     const bool ends = item.second.fences == event.target;

@@ -104,7 +104,7 @@ void DeviceMonitor::begin_checks() {
     const bool needed = target != nullptr && !lists_without(*config, *target, state_);
     if (needed && device.run != 0) {
       step_.execute(CancelRun{std::exchange(device.run, 0)});
-      device.listing = false;
+      device.call = Call::monitor;
     }
     // Only an "on" lets a stale level fence again, so it is still asked between the attempts.
     if (needed) fencer_.backs_off() && plugs_.is_stale(id) ? plugs_.advance(id) : plugs_.cancel(id);
@@ -139,12 +139,13 @@ void DeviceMonitor::note_order(const FencerNote& result) {
   device.due = std::min(device.due, now() + check_again_first);
 }
 
-void DeviceMonitor::note_failed_test(const ObjectId& id, bool unanswered) {
+void DeviceMonitor::note_failed_test(const ObjectId& id, const TrialFinding& finding) {
   const auto found = devices_.find(id);
   if (found == devices_.end()) return;
   Device& device = found->second;
   device.due = now();
-  if (!unanswered || !device.order_fault.empty()) return;
+  if (finding.fault != TrialFault::no_answer || !device.order_fault.empty()) return;
+  hosts_.note_error(id, finding.said);
   device.order_fault = "it did not answer a test";
   device.checked = now();
 }
@@ -156,7 +157,7 @@ void DeviceMonitor::note_passed_test(const ObjectId& id) {
   if (device.verdict.fault.empty() && (device.health.healthy || !device.health.known)) return;
   // A check that began before the repair would wait out its timeout.
   if (device.run != 0) step_.execute(CancelRun{std::exchange(device.run, 0)});
-  device.listing = false;
+  device.call = Call::monitor;
   plugs_.cancel(id);
   device.due = now();
 }
@@ -197,8 +198,9 @@ void DeviceMonitor::on_fence_agent_ended(const RunEnded& ended) {
     const FenceDevice* config = config_.effective().device(id);
     if (device.run != ended.run || config == nullptr) continue;
     device.run = 0;
-    if (std::exchange(device.listing, false)) return list_ended(*config, device, ended);
-    return check_ended(*config, device, ended);
+    const Call call = std::exchange(device.call, Call::monitor);
+    if (call == Call::host) return static_cast<void>(hosts_.status_ended(id, ended));
+    return call == Call::list ? list_ended(*config, device, ended) : check_ended(*config, device, ended);
   }
 }
 
@@ -222,10 +224,12 @@ void DeviceMonitor::check_ended(const FenceDevice& config, Device& device, const
   }
   const ObjectId& id = config.id;
   OpOutcome outcome = ended.outcome;
-  if (exited_with(outcome, 0)) {
-    hosts_.passed(id);
-  } else if (!hosts_.of_peer(id).address.empty()) {
+  const auto peer = config_.peer();
+  const bool peer_is_away = peer && state_.node(*peer).membership != Membership::joined;
+  if (!exited_with(outcome, 0) && !hosts_.of_peer(id).address.empty()) {
     outcome.reason = hosts_.failed(id, agent_failure_text(outcome));
+  } else if (!peer_is_away) {
+    hosts_.passed(id);
   }
   const auto fault = fault_of(config, outcome);
   const bool healthy = !fault;
@@ -252,6 +256,16 @@ void DeviceMonitor::check_ended(const FenceDevice& config, Device& device, const
   }
   if (healthy) fencer_.power_states().know_answer_time(id, std::chrono::milliseconds{ended.outcome.took_ms});
   if (healthy) ask_for_list(config, device);
+  if (healthy && peer_is_away && device.run == 0) ask_for_host(id, device, *peer);
+}
+
+/// Any host may have answered the check, so it says nothing about the one that ran the peer.
+void DeviceMonitor::ask_for_host(const ObjectId& id, Device& device, NodeId peer) {
+  const auto step = hosts_.step_of(id);
+  if (!step || hosts_.of_peer(id).address.empty()) return;
+  device.run = runs_.take();
+  device.call = Call::host;
+  step_.execute(quick_status_call(*step, name_of(peer), device.run));
 }
 
 /// Until all nodes have been in a list: then there is nothing more to learn.
@@ -259,7 +273,7 @@ void DeviceMonitor::ask_for_list(const FenceDevice& config, Device& device) {
   const bool complete = device.listed && device.listed->size() == config_.effective().nodes.size();
   if (complete || !asks_for_targets(config) || !fencer_.offers(config.agent, "list")) return;
   device.run = runs_.take();
-  device.listing = true;
+  device.call = Call::list;
   step_.execute(list_call(config_.effective(), config, device.run));
 }
 
@@ -289,7 +303,7 @@ void DeviceMonitor::send_reports() {
       plugs_.ask_again(id);  // a test or the peer may have found it out
     }
     if (const auto host = hosts_.of_peer(id); std::exchange(device.host, host) != host) device.reported = false;
-    if (device.reported || device.listing || !device.health.known) continue;
+    if (device.reported || device.call == Call::list || !device.health.known) continue;
     if (config_.committed().device(id) == nullptr) continue;  // an emergency override does not concern the peer yet
     DeviceReport report{
         id, {device.health.healthy, device.fingerprint, device.health.detail, {}}, age_ms(now(), device.checked)};
@@ -363,7 +377,7 @@ DeviceHealth DeviceMonitor::health_on_peer(const ObjectId& id, const Device& dev
 void DeviceMonitor::on_executor_connected(const ExecWelcome& /*welcome*/) {
   for (auto& [id, device] : devices_) {
     device.run = 0;
-    device.listing = false;
+    device.call = Call::monitor;
   }
 }
 
@@ -373,7 +387,7 @@ void DeviceMonitor::on_new_epoch() {
 
 void DeviceMonitor::check() const {
   for (const auto& [id, device] : devices_) {
-    DUET_INVARIANT((!device.listing || device.run != 0) && (!device.reported || device.health.known));
+    DUET_INVARIANT((device.call == Call::monitor || device.run != 0) && (!device.reported || device.health.known));
   }
 }
 

@@ -37,7 +37,7 @@ class DeviceMonitor : public Component {
   /// No check runs during a fencing, so the results of its calls stand in for them.
   void note_order(const FencerNote& result);
   /// The device is checked at once. That check may take its whole timeout, so an unanswered test counts until it ends.
-  void note_failed_test(const ObjectId& id, bool unanswered);
+  void note_failed_test(const ObjectId& id, const TrialFinding& finding);
   /// A device that counts as failing is checked at once.
   void note_passed_test(const ObjectId& id);
   /// Whether the device's last check on this node failed, or its plug is stale.
@@ -51,6 +51,8 @@ class DeviceMonitor : public Component {
   void check() const override;
 
  private:
+  /// After a successful monitor, the device lists its machines, or names the host of a peer that is away.
+  enum class Call : std::uint8_t { monitor, list, host };
   struct Device {
     std::uint64_t fingerprint = 0;                ///< hash of the settings to which all other fields apply
     Instant due;                                  ///< when the next check is due
@@ -58,7 +60,7 @@ class DeviceMonitor : public Component {
     Instant checked = {};                         ///< when the last check ended
     Duration retry{0};                            ///< the pause after the last failure; 0: the device has answered
     std::uint64_t run = 0;                        ///< 0: no agent runs
-    bool listing = false;                         ///< `run` lists the device's machines, after a successful check
+    Call call = Call::monitor;                    ///< what `run` does
     std::optional<std::set<NodeId>> listed = {};  ///< the nodes whose plugs the device has listed
     bool reported = false;                        ///< `health` was sent in the current epoch
     bool refuted = false;                         ///< as last reported
@@ -79,6 +81,7 @@ class DeviceMonitor : public Component {
   [[nodiscard]] std::optional<std::string> fault_of(const FenceDevice& config, const OpOutcome& monitor) const;
   void check_ended(const FenceDevice& config, Device& device, const RunEnded& ended);
   void ask_for_list(const FenceDevice& config, Device& device);
+  void ask_for_host(const ObjectId& id, Device& device, NodeId peer);
   void list_ended(const FenceDevice& config, Device& device, const RunEnded& ended);
   [[nodiscard]] DeviceHealth health_on_peer(const ObjectId& id, const Device& device, NodeId node, Instant now) const;
 

@@ -38,7 +38,7 @@ bool KnownHosts::is_record(std::string_view id) {
   return id.starts_with(host_record_prefix);
 }
 
-std::optional<std::uint64_t> KnownHosts::outlet_of(const ObjectId& device) const {
+std::optional<DeviceStep> KnownHosts::step_of(const ObjectId& device) const {
   const ClusterConfig& config = config_.effective();
   const auto other = config_.peer();
   const Node* peer = other ? config.node(*other) : nullptr;
@@ -46,7 +46,11 @@ std::optional<std::uint64_t> KnownHosts::outlet_of(const ObjectId& device) const
   if (peer == nullptr || settings == nullptr || !is_virt_agent(settings->agent)) return std::nullopt;
   if (!device_enabled(*settings) || !device_covers(*settings, *peer)) return std::nullopt;
   const std::vector<DeviceStep> steps = device_steps(config, *settings, *peer);
-  return steps.empty() ? std::nullopt : std::optional{outlet_digest(steps.front())};
+  return steps.empty() ? std::nullopt : std::optional{steps.front()};
+}
+
+std::optional<std::uint64_t> KnownHosts::outlet_of(const ObjectId& device) const {
+  return step_of(device).transform(outlet_digest);
 }
 
 void KnownHosts::load(const StoreImage& stored) {
@@ -90,6 +94,17 @@ void KnownHosts::on_config_changed() {
   store();
 }
 
+std::string KnownHosts::status_ended(const ObjectId& device, const RunEnded& ended) {
+  if (exited_with(ended.outcome, status_on)) {
+    said_on(device, ended.output);
+  } else if (exited_with(ended.outcome, status_off)) {
+    passed(device);
+  } else {
+    return failed(device, agent_failure_text(ended.outcome));
+  }
+  return {};
+}
+
 void KnownHosts::said_on(const ObjectId& device, std::string_view output) {
   passed(device);
   const std::string address = xvm::host_address_in(output);
@@ -107,9 +122,9 @@ void KnownHosts::passed(const ObjectId& device) {
   if (known != of_peer_.end() && std::exchange(known->second.host.silent, false)) step_.status_changed();
 }
 
-std::string KnownHosts::failed(const ObjectId& device, const std::string& error) {
+void KnownHosts::note_error(const ObjectId& device, const std::string& error) {
   const auto known = of_peer_.find(device);
-  if (known == of_peer_.end()) return error;
+  if (known == of_peer_.end()) return;
   Host& host = known->second.host;
   const HostSign sign = sign_in_error(error, host.address);
   const bool silent = sign == HostSign::nobody_answers || sign == HostSign::others_answer;
@@ -118,6 +133,10 @@ std::string KnownHosts::failed(const ObjectId& device, const std::string& error)
     of_peer_.erase(known);
     store();
   }
+}
+
+std::string KnownHosts::failed(const ObjectId& device, const std::string& error) {
+  note_error(device, error);
   return explain(device, error);
 }
 

@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/fencing/device.hpp"
 #include "core/node/services/component.hpp"
 
 namespace duet::node {
@@ -30,17 +31,21 @@ class KnownHosts : public Component {
   [[nodiscard]] static bool is_record(std::string_view id);
   void load(const StoreImage& stored);
 
-  /// The device has reported the peer as on, with this output of its agent.
-  void said_on(const ObjectId& device, std::string_view output);
+  /// The device was asked for the peer's power state. Returns its error as people should read it, if it gave none.
+  std::string status_ended(const ObjectId& device, const RunEnded& ended);
   /// Any other call of the device has succeeded.
   void passed(const ObjectId& device);
-  /// A call of the device has failed. Returns the error as people should read it.
+  /// A call of the device has failed.
+  void note_error(const ObjectId& device, const std::string& error);
+  /// The same, and returns the error as people should read it.
   [[nodiscard]] std::string failed(const ObjectId& device, const std::string& error);
   /// Does both for a step of a fencing, and rewords its error.
   void read(FencerNote& note);
   /// What the peer has found out about this node's host.
   void reported(const ObjectId& device, Host own);
 
+  /// How the device is asked about the peer. Empty if it can name no host.
+  [[nodiscard]] std::optional<DeviceStep> step_of(const ObjectId& device) const;
   [[nodiscard]] Host of_peer(const ObjectId& device) const;
   /// The last error of the fencing as people should read it.
   [[nodiscard]] std::string explain_order(const std::string& error) const { return explain(ordered_, error); }
@@ -53,6 +58,7 @@ class KnownHosts : public Component {
     Host host;
     std::uint64_t outlet = 0;  ///< the settings with which the device has named it
   };
+  void said_on(const ObjectId& device, std::string_view output);
   [[nodiscard]] std::optional<std::uint64_t> outlet_of(const ObjectId& device) const;
   [[nodiscard]] std::string explain(const ObjectId& device, const std::string& error) const;
   void store();

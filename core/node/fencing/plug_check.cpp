@@ -116,8 +116,7 @@ void PlugCheck::read(Outlet& outlet, const RunEnded& ended) {
   outlet.wanted = false;
   outlet.ended = now();
   outlet.pause = on ? Duration{0} : std::clamp(2 * outlet.pause, plug_pause_first, plug_pause_max);
-  outlet.error = on || off ? "" : hosts_.failed(outlet.step.device, agent_failure_text(outcome));
-  if (on) hosts_.said_on(outlet.step.device, ended.output);
+  outlet.error = hosts_.status_ended(outlet.step.device, ended);
   if (on) refuted_.said_on(outlet.step, boot_);
   if (!off) return outlet.off.reset();
   if (!outlet.off) {

@@ -10,14 +10,10 @@
 #include "core/fencing/answer.hpp"
 #include "core/fencing/device_use.hpp"
 #include "core/model/config/fence_cover.hpp"
-#include "core/model/config/virt_agent.hpp"
 
 namespace duet::node {
 
 namespace {
-
-/// Seconds that fence_xvm waits, whatever the device says. A host that lives answers in milliseconds.
-constexpr const char* xvm_timeout = "2";
 
 bool tells_power_state(const FenceDevice& device, const FenceAgent* agent) {
   // fence_sbd says "on" of any node whose slot holds no message.
@@ -74,11 +70,8 @@ bool PowerInquiry::advance(Inquiry& inquiry) {
   }
   for (Device& device : inquiry.devices) {
     if (device.run != 0 || !executor_.is_connected()) continue;
-    const DeviceStep& step = device.steps.front();
     device.run = runs_.take();
-    RunFenceAgent call = agent_call(step, inquiry.name, step.status_action, step.status_timeout, device.run);
-    if (is_virt_agent(step.agent)) call.parameters["timeout"] = xvm_timeout;
-    step_.execute(std::move(call));
+    step_.execute(quick_status_call(device.steps.front(), inquiry.name, device.run));
   }
   step_.wake_at(inquiry.deadline);
   return false;
@@ -95,10 +88,12 @@ void PowerInquiry::on_fence_agent_ended(const RunEnded& ended) {
     const auto device = std::ranges::find(inquiry.devices, ended.run, &Device::run);
     if (device == inquiry.devices.end()) continue;
     const DeviceStep& step = device->steps.front();
+    const std::string error =
+        inquiry.name == name_of(self()) ? agent_failure_text(ended.outcome) : hosts_.status_ended(step.device, ended);
     if (exited_with(ended.outcome, status_on)) {
       inquiry.reply.error = running_error(step, inquiry.name);
     } else if (!exited_with(ended.outcome, status_off)) {
-      inquiry.reply.notes.push_back(no_state_text(step, agent_failure_text(ended.outcome)));
+      inquiry.reply.notes.push_back(no_state_text(step, error));
     }
     device->steps.pop_front();
     device->run = 0;

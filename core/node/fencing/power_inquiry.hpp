@@ -11,13 +11,18 @@
 
 #include "core/fencing/device.hpp"
 #include "core/node/config/request_table.hpp"
+#include "core/node/fencing/known_hosts.hpp"
 
 namespace duet::node {
 
 class PowerInquiry : public Component {
  public:
-  explicit PowerInquiry(Services& services)
-      : Component{services}, executor_{services.executor}, fencer_{services.fencer}, runs_{services.fence_runs} {}
+  PowerInquiry(Services& services, KnownHosts& hosts)
+      : Component{services},
+        executor_{services.executor},
+        fencer_{services.fencer},
+        runs_{services.fence_runs},
+        hosts_{hosts} {}
 
   void ask(ClientId client, NodeId target);
   void poll();
@@ -45,6 +50,7 @@ class PowerInquiry : public Component {
   const Executor& executor_;
   const Fencer& fencer_;
   FenceRuns& runs_;
+  KnownHosts& hosts_;
   std::vector<Inquiry> inquiries_;
 };
 

@@ -107,7 +107,7 @@ void DeviceTester::note_finding(const FenceDevice& device, const TrialFinding& f
   const FenceDevice* configured = config.device(device.id);
   if (configured == nullptr || device_fingerprint(config, *configured) != device_fingerprint(config, device)) return;
   if (finding.fault == TrialFault::none) return devices_.note_passed_test(device.id);
-  if (device_enabled(*configured)) devices_.note_failed_test(device.id, finding.fault == TrialFault::no_answer);
+  if (device_enabled(*configured)) devices_.note_failed_test(device.id, finding);
   if (finding.fault != TrialFault::alive_but_off) return;
   if (finding.target == name_of(self())) return refuted_.refute(device.id);
   // The peer may have lost power a moment ago, so only its next message refutes the answer.

@@ -133,7 +133,8 @@ def test_a_dead_host_calls_for_a_person(c):
     c.wait(lambda: c.sh("server4", "systemctl show -P MainPID duetd") not in ("0", before), 20, "a new duetd", 0.3)
     c.wait(is_critical, 90, "the new duetd names the host", 0.5)
 
-    c.duet("server4", "stonith confirm server1 --yes")
+    said = c.duet("server4", "stonith confirm server1 --yes").stderr
+    expect(silence in said and "knows no domain" not in said, said)
     c.wait_served("server4", 30)
     said = c.duet("server4", "events").stdout + c.duet("server4", "stonith history").stdout
     expect("cancelled: an administrator has confirmed" in said and "an administrator later confirmed" in said, said)
@@ -142,6 +143,23 @@ def test_a_dead_host_calls_for_a_person(c):
 
 
 test_a_dead_host_calls_for_a_person.fresh = True
+
+
+def test_the_survivor_boots_beside_a_dead_host(c):
+    """A node that starts alone names the dead host, and calls for a person once a fencing has failed."""
+    c.ready("server1")
+    silence = _silence_of_hv1(c)
+    c.lab.hosts()["hv1"].cut_power()
+    c.server4.crash()
+    c.server4.start()
+    c.wait(lambda: c.try_status("server4"), 60, "a status on server4", 0.5)
+    c.wait(lambda: silence in c.duet("server4", "status --check", check=False).stdout, 30, "the host is named", 0.5)
+    expect(c.duet("server4", "stonith fence server1 --yes", check=False).returncode != 0, "the fencing has succeeded")
+    done = c.duet("server4", "status --check", check=False)
+    expect(done.returncode == 2 and "duet stonith confirm server1" in done.stdout, done.stdout)
+
+
+test_the_survivor_boots_beside_a_dead_host.fresh = True
 
 
 def test_a_silent_host_shows_in_the_health(c):
@@ -154,6 +172,8 @@ def test_a_silent_host_shows_in_the_health(c):
     expect("fence_host_silent" in health, health)
     for name in c.nodes:
         _expect_named(c, name, silence)
+    advice = c.duet("server1", "stonith test", check=False).stderr
+    expect("--domains=" in advice and f"{VIP}:" not in advice, advice)
     fencehost.start(c.lab.settings, c.journal)
     c.wait_settled(45)
 
@@ -278,7 +298,8 @@ test_races_with_slow_controllers.fresh = test_switch_outage.fresh = test_outage_
 
 for test in (test_init_and_keys, test_a_dead_host_blocks_as_predicted, test_a_silent_host_shows_in_the_health,
              test_the_second_level_takes_over, test_races_with_slow_controllers, test_switch_outage,
-             test_outage_during_an_order, test_a_dead_host_calls_for_a_person):
+             test_outage_during_an_order, test_a_dead_host_calls_for_a_person,
+             test_the_survivor_boots_beside_a_dead_host):
     test.two_hosts = test.slow = True
 
 

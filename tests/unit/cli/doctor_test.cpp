@@ -143,7 +143,7 @@ TEST_CASE("doctor: a silent host is no reason to change a device that has worked
        {TrialFault::no_power_state, "Timed out waiting for response\nNo host called back within 4 s.\n"},
        {TrialFault::unknown_plug, "Node1"}}));
   pair.daemon.trial = {{server1, fault, "server4", "Node4", said}};
-  for (const char* command : {"doctor fence", "stonith test"}) {
+  for (const char* command : {"doctor fence", "stonith test", "stonith update vmfence pcmk_reboot_timeout=40"}) {
     const auto done = pair.run(command);
     CHECK_THAT(done.out + done.err, Catch::Contains("vmfence: the host 10.0.0.4 of server4 does not answer") &&
                                         !Catch::Contains("pcmk_host_map") && !Catch::Contains("callback_port"));

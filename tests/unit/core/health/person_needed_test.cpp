@@ -80,6 +80,22 @@ TEST_CASE_METHOD(UnfencedPair, "person: nobody is called while Duet can go on, o
   CHECK(model().health != Health::down);
 }
 
+TEST_CASE_METHOD(UnfencedPair, "person: a node that has started alone calls after a failed fencing", "[health]") {
+  view.fencing.clear();
+  view.waiting_for_all = true;
+  view.hosts = {{b, "power", "10.0.0.2", true}};
+  CHECK(call().empty());
+  CHECK_THAT(model().reasons.front().text, Catch::Contains("the host 10.0.0.2 of b does not answer"));
+  FenceEvent& tried = view.state.fencing.emplace_back();
+  tried.target = b;
+  tried.outcome = FenceOutcome::failed;
+  CHECK_THAT(call(), Catch::StartsWith("the host 10.0.0.2 of b does not answer; db waits"));
+  view.waiting_for_all = false;  // as after `stonith cancel`
+  CHECK(call().empty());
+  view.fencing = {{b, CauseKind::startup, "startup-fence-wait", 0, {}, 9000}};
+  CHECK_FALSE(call().empty());
+}
+
 TEST_CASE_METHOD(UnfencedPair, "person: a clone waits if the lost node may have the promoted role", "[health]") {
   clone_db({{"promotable", "true"}});
   for (Node& node : view.effective.nodes) node.attributes["master-db"] = "10";

@@ -101,6 +101,37 @@ TEST_CASE_METHOD(HostedPair, "known hosts: a fencing names the dead host, also a
   CHECK_FALSE(has_told("the cause is gone"));
 }
 
+TEST_CASE_METHOD(HostedPair, "known hosts: the answer of another host does not hide a dead one", "[node]") {
+  fence_error = other_host_says;
+  lose(n4);
+  advance(20s, 500ms);
+  const AdminReply asked = act(n1, AskPowerState{n4});
+  CHECK(asked.notes == std::vector{concat("vmfence gave no power state of vm4: ", fourth_is_silent)});
+  SECTION("after a confirmation") {
+    REQUIRE_FALSE(act(n1, ConfirmFenced{n4}).error);
+  }
+  SECTION("on a node that has started alone") {
+    boot(n1, node(n1).boot + "+");
+    alone(n1);
+    advance(5s);
+    CHECK(host(n1, n4) == "fd00::4 silent");
+  }
+  check_again();
+  CHECK(host(n1, n4) == "fd00::4 silent");
+  fence_error.clear();
+  check_again();
+  CHECK(host(n1, n4) == "fd00::4");
+}
+
+TEST_CASE_METHOD(HostedPair, "known hosts: a test that nobody answers names the host at once", "[node]") {
+  device_answers = [](NodeId, const RunFenceAgent& call) {
+    return call.action == "metadata" ? std::nullopt : std::optional{std::pair{1, std::string{}}};
+  };
+  fence_error = "No host called back within 4 s";
+  act(n1, TryDevice{*view().effective.device("vmfence")});
+  CHECK(host(n1, n4) == "fd00::4 silent");
+}
+
 TEST_CASE_METHOD(HostedPair, "known hosts: a changed device has to find the host anew", "[node]") {
   fence_error = other_host_says;
   REQUIRE_FALSE(edit(n1, {UpdateResource{"vmfence", {{"ipport", "1300"}}, {}, {}}}).error);
