@@ -165,6 +165,7 @@ test_the_survivor_boots_beside_a_dead_host.fresh = True
 def test_a_silent_host_shows_in_the_health(c):
     """One host's fence daemon ends while the other still answers: both nodes name the silent one."""
     c.ready("server1")
+    c.pair()
     silence = _silence_of_hv1(c)
     fencehost.stop(c.journal, c.server1.host)
     c.wait(lambda: c.status("server1")["health"]["state"] == "warning", 45, "a warning", 1)
