@@ -415,6 +415,10 @@ TEST_CASE("stonith key: the host gets the machines of the map, and none is guess
   CHECK(offered("stonith key distribute hv1").empty());
   CHECK(offered("stonith key distribute hv1 --fence-map=server1:a;server4:b") ==
         "192.168.122.11:a,192.168.122.14:b,192.168.122.15:b");
+  cluster.daemon.view.effective.primitives.push_back(
+      {"floating", {"ocf", "duet", "IPaddr2"}, {{"ip", "192.168.122.15"}}, {}, {}});
+  CHECK(offered("stonith key rotate hv1 --force --fence-map=server1:a;server4:b") ==
+        "192.168.122.11:a,192.168.122.14:b");
   CHECK(cluster.run("stonith key distribute hv1 --fence-map=server9:a").code == 105);
   CHECK(cluster.run("stonith key distribute hv1 --fence-map=server1").code == 64);
   CHECK(cluster.run("stonith key distribute --fence-map=server1:a").code == 64);
