@@ -8,6 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 from harness import checkers
 from harness.runner import expect, figure
 from harness.watch import Watch
+from lab import fencehost
 
 
 def rejoined(c, node):
@@ -196,19 +197,28 @@ def test_active_node_frozen(c):
     _gone(c, "frozen", c.server1.freeze, 0, 3.8)
 
 
+def _without_turns(c, harm):
+    """A fence daemon that has just started gives no turn for longer than corosync needs to report the loss."""
+    def restart_and_harm():
+        fencehost.stop(c.journal)
+        fencehost.start(c.lab.settings, c.journal)
+        harm()
+    return restart_and_harm
+
+
 def test_silence_that_the_host_cannot_see(c):
-    """The active node runs and its port is up, but it sends nothing: the other one lets it go first."""
+    """The active node runs and its port is up, but it sends nothing: without a turn, the other one lets it go first."""
     c.ready("server1")
     mute = "table inet mute { chain out { type filter hook output priority 0; oifname eth0 drop; }; }"
-    _gone(c, "silent", lambda: c.server1.run(["nft", mute]), 0.8, 5)
+    _gone(c, "silent", _without_turns(c, lambda: c.server1.run(["nft", mute])), 0.8, 5)
 
 
 def test_frozen_without_proof_of_a_common_host(c):
-    """A survivor that does not hear the host's notices waits the whole delay."""
+    """A survivor that does not hear the host's notices, and gets no turn, waits the whole delay."""
     c.ready("server1")
     c.duet("server1", "stonith update vmfence notice=no")
     try:
-        _gone(c, "frozen, no notices", c.server1.freeze, 5, 10)
+        _gone(c, "frozen, no notices", _without_turns(c, c.server1.freeze), 5, 10)
     finally:
         c.duet("server4", "stonith update vmfence notice=yes")
 
