@@ -140,7 +140,7 @@ def test_failed_and_cancelled_fencing(c):
     advice = _advice(c, "could not be fenced")
     expect(advice == ["duet stonith fence server4", "duet stonith confirm server4"], str(advice))
     c.duet("server1", "stonith cancel server4")
-    expect(_advice(c, "fence it now") == advice, "other advice after the cancellation")
+    expect(_advice(c, "not confirmed to be off: the host") == advice, "other advice after the cancellation")
     fencehost.start(c.lab.settings, c.journal)
     _follow(c, advice[0])
     c.wait_online(60)
