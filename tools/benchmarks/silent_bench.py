@@ -85,7 +85,8 @@ def _measure(bench: Bench, loss: Loss, rows: Sequence[str], phase: float) -> boo
         loss.harm(bench.lab, active)
         returned = returns(watch, 1)
         seen = watch.stop()
-    if not any(STATELESS in row for row in rows):  # otherwise the node that is cut off may keep the address
+    # Without fencing, the node that is lost may keep the address.
+    if bench.pair.tool != "keepalived" and not any(STATELESS in row for row in rows):
         seen.check_exclusive()
     for row in rows:
         note_outage(bench, row, seen, returned)
