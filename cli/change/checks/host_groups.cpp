@@ -7,6 +7,7 @@
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
 #include "core/base/ip_address.hpp"
+#include "core/doctor/doctor.hpp"
 #include "core/model/config/virt_agent.hpp"
 
 namespace duet::cli {
@@ -33,15 +34,6 @@ std::set<std::string> link_addresses_in(const setup::ConfEntry& conf, const std:
     }
   }
   return addresses;
-}
-
-/// A right of such an address would pass to whoever has it next.
-bool is_floating(const ClusterConfig& config, const std::string& address) {
-  return std::ranges::any_of(config.primitives, [&](const Primitive& one) {
-    const char* name = one.agent.address_parameter();
-    const auto value = name == nullptr ? one.parameters.end() : one.parameters.find(name);
-    return value != one.parameters.end() && net::parse_address(value->second) == net::parse_address(address);
-  });
 }
 
 }  // namespace
@@ -82,7 +74,9 @@ Outcome<std::string> host_domains(Shell& shell, const std::vector<HostMapEntry>&
     if (!node.facts) return failure(node.error ? to_failure(*node.error) : Failure{.what = node.node + " is silent"});
     for (const AddressFact& fact : node.facts->addresses) {
       const std::string address = fact.address.substr(0, fact.address.find('/'));
-      if (view && is_floating((*view)->effective, address)) continue;
+      // A right of a floating address would pass to whoever has it next.
+      const auto ip = net::parse_address(address);
+      if (ip && view && std::ranges::contains((*view)->effective.primitives, ip, doctor::floating_address)) continue;
       for (const auto& domain : domains_for(map, node.node)) entries.push_back(formatted("{}:{}", address, domain));
     }
   }
