@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: Apache-2.0
+// The scripts of one node's keepalived.conf, as the lines with which root permits them on that node.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "core/keepalived/conf.hpp"
+
+namespace duet::keepalived {
+
+/// In the format of docs/scripts.md, without line ends. The names in them depend only on this file, and are those that
+/// the imported commands use. A script that nothing tracks or calls is left out.
+[[nodiscard]] std::vector<std::string> permit_lines(const Conf& conf);
+
+}  // namespace duet::keepalived
