@@ -11,6 +11,11 @@ namespace duet::keepalived {
 
 /// In the format of docs/scripts.md, without line ends. The names in them depend only on this file, and are those that
 /// the imported commands use. A script that nothing tracks or calls is left out.
-[[nodiscard]] std::vector<std::string> permit_lines(const Conf& conf);
+/// Both nodes must permit each name. So those of `needed` that this file lacks get a line with /bin/true: pass
+/// script_names() of the other node's file. An entry of another form is ignored, so they may come from the other node.
+[[nodiscard]] std::vector<std::string> permit_lines(const Conf& conf, const std::vector<std::string>& needed = {});
+
+/// Each is "track NAME" or "notify NAME".
+[[nodiscard]] std::vector<std::string> script_names(const Conf& conf);
 
 }  // namespace duet::keepalived

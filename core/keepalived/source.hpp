@@ -16,14 +16,17 @@ namespace duet::keepalived {
 inline constexpr std::string_view usual_path = "/etc/keepalived/keepalived.conf";
 
 /// Of all files of one node together, and again of the text that includes, parameters and sequences expand to. A file
-/// with as many addresses as a cluster can have is a tenth of that.
+/// with an instance for each resource that a cluster can have is far smaller.
 inline constexpr std::size_t most_bytes = 4UL * 1024 * 1024;
+/// After the expansion, without comments; a brace counts as one.
+inline constexpr std::size_t most_lines = 100'000;
 inline constexpr std::size_t most_files = 1000;
 /// Of blocks; also of includes, parameters and sequences together, which ends a loop among them.
 inline constexpr std::size_t most_depth = 16;
 /// keepalived's own buffer for a line.
 inline constexpr std::size_t most_line_bytes = 1023;
 
+/// In Conf::files, one without a path stands for an error of FindFiles, which is its text.
 struct File {
   std::string path;
   std::string text;
@@ -42,6 +45,11 @@ struct Place {
   friend auto operator<=>(const Place&, const Place&) = default;
 };
 
+/// "FILE:LINE", or only the file.
+[[nodiscard]] inline std::string to_string(const Place& place) {
+  return place.line == 0 ? place.file : place.file + ":" + std::to_string(place.line);
+}
+
 enum class Fate : std::uint8_t {
   carried_over,
   differs,    ///< it carries over, but Duet acts differently in some situation
@@ -55,5 +63,7 @@ struct Finding {
   std::string text;  ///< one line, which begins with the directive; never has a password
   friend bool operator==(const Finding&, const Finding&) = default;
 };
+
+using Findings = std::vector<Finding>;
 
 }  // namespace duet::keepalived
