@@ -26,6 +26,7 @@ duet_library(cli LAYER 11
           cluster/newcomer.cpp pacemaker/bounded_xpath.cpp diagnosis/panic_device.cpp completion.cpp
           cluster/node_reboot.cpp cluster/rollout.cpp cluster/init_plan.cpp cluster/init_on_both.cpp
           cluster/planned_job.cpp cluster/consent.cpp cluster/surveys.cpp cluster/init_files.cpp
+          keepalived/import.cpp
           cluster/newcomer_files.cpp cluster/rollout_targets.cpp
           configuration/backup.cpp configuration/pushed.cpp configuration/command_file.cpp
           configuration/declared_file.cpp

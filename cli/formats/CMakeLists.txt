@@ -7,7 +7,8 @@ duet_library(cli_formats LAYER 8
           config_json_reader.cpp config_text.cpp constraint_json.cpp constraint_text.cpp json_input.cpp simulation.cpp
           cib/live_status.cpp cib/sbd.cpp
           command_lines.cpp other_formats.cpp size_limits.cpp
-  DEPENDS cli_words admin policy fencing sbd xml xvm
+          keepalived/conversion.cpp keepalived/service_commands.cpp keepalived/shared_service.cpp
+  DEPENDS cli_words admin policy fencing keepalived sbd xml xvm
   LINKS nlohmann_json::nlohmann_json)
 # Its alias Json is another type than that of the writers, so it cannot share a batch with them.
 set_source_files_properties(config_json_reader.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

@@ -29,6 +29,8 @@ constexpr std::array other_text_formats{
     OtherFormat{"Cluster Resources:", "the text that 'pcs config' or 'duet config' shows, which cannot be loaded",
                 "on that cluster: pcs cluster cib FILE, or duet config backup FILE"},
     OtherFormat{command_words, "a list of commands", "duet apply -f FILE --dry-run, or duet diff -f FILE"},
+    OtherFormat{"global_defs vrrp_instance vrrp_script vrrp_sync_group", "a keepalived.conf",
+                "convert it to commands: duet import FILE NEW-FILE"},
     OtherFormat{"totem compatibility: nodelist quorum", "a corosync.conf, which holds no resources",
                 "on that cluster: pcs cluster cib FILE, or duet config backup FILE"},
 };

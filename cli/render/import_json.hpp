@@ -5,9 +5,11 @@
 #include <string>
 
 #include "cli/formats/cib/cib.hpp"
+#include "cli/formats/keepalived/conversion.hpp"
 
 namespace duet::cli {
 
 [[nodiscard]] std::string import_json(const Cib& cib);
+[[nodiscard]] std::string import_json(const KeepalivedImport& imported);
 
 }  // namespace duet::cli

@@ -68,7 +68,9 @@ class Expander {
     std::string_view text = file.text;
     if (text.starts_with("\uFEFF")) text.remove_prefix(3);
     Place place{file.path};
-    DUET_TRY(spend(place, text.size() + 1));
+    if ((read_ += text.size()) > most_bytes) {
+      return fail_at(place, Errc::limit, formatted("the files have more than {} MiB", most_bytes >> 20U), import_less);
+    }
     if (text.contains('\0')) {
       return fail_at(place, Errc::invalid_argument, "it is binary data or UTF-16", "save the file as UTF-8");
     }
@@ -88,8 +90,7 @@ class Expander {
  private:
   Result<void> spend(const Place& place, std::size_t bytes) {
     spent_ += bytes;
-    // A file counts when it is opened, and again line by line.
-    if (spent_ <= 2 * most_bytes) return {};
+    if (spent_ <= most_bytes) return {};
     return fail_at(place, Errc::limit, formatted("it expands to more than {} MiB", most_bytes >> 20U), import_less);
   }
 
@@ -116,7 +117,8 @@ class Expander {
       return {};
     }
     const std::string_view word = line.substr(0, line.find_first_of(blanks));
-    if (word == "include" || (word.size() == 8 && word.starts_with("include") && std::string_view{"rmwba"}.contains(word[7]))) {
+    if (word == "include" ||
+        (word.size() == 8 && word.starts_with("include") && std::string_view{"rmwba"}.contains(word[7]))) {
       return include(place, trimmed(line.substr(word.size()), blanks), depth);
     }
     return emit(place, line);
@@ -159,7 +161,8 @@ class Expander {
       const std::string_view after = line.substr(name.size() + (has_brace ? 1 : 0));
       if (name == "_PWD") values_[name] = {directory_of(place.file)};
       const auto value = values_.find(name);
-      const bool ends = has_brace ? after.starts_with('}') : after.empty() || std::string_view{" \t,)"}.contains(after[0]);
+      const bool ends =
+          has_brace ? after.starts_with('}') : after.empty() || std::string_view{" \t,)"}.contains(after[0]);
       // A value of several lines must end its line.
       if (value == values_.end() || !ends || (value->second.size() > 1 && after.size() > (has_brace ? 1 : 0))) {
         result.back() += '$';
@@ -236,8 +239,9 @@ class Expander {
   }
 
   Result<void> include(const Place& place, std::string_view name, std::size_t depth) {
-    const std::string pattern =
-        name.starts_with('/') || !place.file.contains('/') ? std::string{name} : formatted("{}/{}", directory_of(place.file), name);
+    const std::string pattern = name.starts_with('/') || !place.file.contains('/')
+                                    ? std::string{name}
+                                    : formatted("{}/{}", directory_of(place.file), name);
     const auto note = [&](Fate fate, std::string_view text) {
       findings_.push_back({fate, place, formatted("include {}: {}", name, text)});
     };
@@ -252,6 +256,7 @@ class Expander {
       note(Fate::no_effect, "no file matches");
     } else {
       note(Fate::carried_over, files->size() == 1 ? files->front().path : formatted("{} files", files->size()));
+      DUET_TRY(spend(place, files->size()));
       for (const File& file : *files) DUET_TRY(take_file(file, depth + 1));
     }
     return {};
@@ -290,6 +295,7 @@ class Expander {
   Findings& findings_;
   std::map<std::string, std::vector<std::string>> values_;  ///< the lines of each parameter
   std::optional<std::string> continued_;                    ///< the parameter whose definition goes on
+  std::size_t read_ = 0;
   std::size_t spent_ = 0;
   std::size_t counted_ = 0;
 };
@@ -299,6 +305,11 @@ class Expander {
 Result<std::vector<File>> Sources::included(const std::string& pattern) {
   if (const auto known = included_.find(pattern); known != included_.end()) return known->second;
   auto found = find_(pattern);
+  if (const auto files = found.value_or({}); std::ranges::any_of(files, &File::is_executable)) {
+    found =
+        fail(Errc::refused, formatted("keepalived skips {}, because it is executable. Delete it, or change its mode",
+                                      std::ranges::find_if(files, &File::is_executable)->path));
+  }
   if (!found) files_.push_back({.path = {}, .text = found.error().what, .pattern = pattern});
   for (const File& file : found.value_or({})) files_.push_back({file.path, file.text, pattern});
   if (files_.size() > most_files) return fail(Errc::limit, formatted("it includes more than {} files", most_files));
@@ -307,9 +318,11 @@ Result<std::vector<File>> Sources::included(const std::string& pattern) {
 
 std::string Sources::script(const std::string& path, std::string (*reduce)(std::string_view)) {
   if (const auto known = scripts_.find(path); known != scripts_.end()) return known->second;
-  if (included_.contains(path) || scripts_.size() >= most_files || path.find_first_of("*?[{") != std::string::npos) return {};
+  if (included_.contains(path) || scripts_.size() >= most_files || path.find_first_of("*?[{") != std::string::npos)
+    return {};
   const auto found = find_(path);
-  const std::string text = found && found->size() == 1 ? reduce(found->front().text) : "";
+  std::string text;
+  if (found ? found->size() == 1 : found.error().code == Errc::limit) text = reduce(found ? found->front().text : "");
   if (!text.empty()) files_.push_back({path, text, path});
   return scripts_[path] = text;
 }
@@ -328,9 +341,6 @@ FindFiles among(const std::vector<File>& files) {
 
 Result<std::vector<Line>> expand(Sources& sources, std::string_view node, Findings& findings) {
   const File main = sources.files().front();
-  if (main.text.size() > most_bytes) {
-    return fail_at({main.path}, Errc::limit, formatted("it is larger than {} MiB", most_bytes >> 20U), import_less);
-  }
   Expander expander{sources, node, findings};
   DUET_TRY(expander.take_file(main, 0));
   return std::move(expander.lines);

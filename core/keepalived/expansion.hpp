@@ -19,6 +19,7 @@ class Sources {
   /// Errors: those of FindFiles.
   [[nodiscard]] Result<std::vector<File>> included(const std::string& pattern);
   /// The text of a script after `reduce`, which is all that is remembered of it. Empty if it cannot be read.
+  /// `reduce` gets an empty text for a file that is too large.
   [[nodiscard]] std::string script(const std::string& path, std::string (*reduce)(std::string_view));
 
   [[nodiscard]] const std::vector<File>& files() const { return files_; }

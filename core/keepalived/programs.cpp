@@ -32,7 +32,8 @@ std::string_view base_name(std::string_view path) {
 char take_escaped(std::string_view& text) {
   const bool is_hex = text.starts_with('x');
   const std::string_view start = text.substr(is_hex ? 1 : 0, is_hex ? 2 : 3);
-  const std::string_view digits = start.substr(0, start.find_first_not_of(is_hex ? "0123456789abcdefABCDEF" : "01234567"));
+  const std::string_view digits =
+      start.substr(0, start.find_first_not_of(is_hex ? "0123456789abcdefABCDEF" : "01234567"));
   const char first = text.front();
   text.remove_prefix(digits.empty() ? 1 : digits.size() + (is_hex ? 1 : 0));
   if (!digits.empty()) return static_cast<char>(parse_number<int>(digits, is_hex ? 16 : 8).value_or(0));
@@ -70,7 +71,8 @@ std::optional<std::vector<std::string>> quoted_words(std::string_view text, bool
 /// How many of the words are a command that starts, restarts or stops something; 0 if the first begins none.
 std::size_t control_length(std::span<const std::string_view> words) {
   const auto is_verb = [](std::string_view word) {
-    return is_among(word, {"start", "stop", "restart", "try-restart", "reload-or-restart", "kill", "reboot", "poweroff"});
+    return is_among(word,
+                    {"start", "stop", "restart", "try-restart", "reload-or-restart", "kill", "reboot", "poweroff"});
   };
   const std::string_view name = base_name(words.front());
   const std::span head = words.first(std::min<std::size_t>(words.size(), 5));
@@ -82,7 +84,8 @@ std::size_t control_length(std::span<const std::string_view> words) {
       words.front().contains("/init.d/")) {
     return verb < 3 && verb < head.size() ? verb + 1 : 0;
   }
-  if (is_among(name, {"kill", "killall", "pkill"}) && !std::ranges::contains(head, "-0") && !std::ranges::contains(head, "0")) {
+  if (is_among(name, {"kill", "killall", "pkill"}) && !std::ranges::contains(head, "-0") &&
+      !std::ranges::contains(head, "0")) {
     const auto victim = std::ranges::find_if(head.subspan(1), [](auto word) { return !word.starts_with('-'); });
     return victim == head.end() ? 1 : static_cast<std::size_t>(victim - head.begin()) + 1;
   }
@@ -113,7 +116,7 @@ std::vector<std::string> controls_in(std::string_view text) {
 
 /// The result is its own summary.
 std::string summary_of_program(std::string_view text) {
-  if (text.starts_with(is_binary)) return std::string{is_binary};
+  if (text.empty() || text.starts_with(is_binary)) return std::string{is_binary};
   return formatted("{}\n{}", text.starts_with(has_interpreter) ? has_interpreter : lacks_interpreter,
                    join(controls_in(text), "\n"));
 }
@@ -142,9 +145,8 @@ void note_controls(const std::string& text, const std::string& path, const State
   const auto names_keepalived = [](std::string_view word) {
     return is_among(base_name(word), {"keepalived", "keepalived.service", "keepalived.pid"});
   };
-  const bool is_lost = std::ranges::any_of(controls, [&](const std::string& control) {
-    return std::ranges::any_of(split(control, ' '), names_keepalived);
-  });
+  const bool is_lost = std::ranges::any_of(
+      controls, [&](const std::string& control) { return std::ranges::any_of(split(control, ' '), names_keepalived); });
   note(findings, is_lost ? Fate::lost : Fate::differs, statement,
        formatted("{} runs '{}'{}", path, join(controls, "', '"),
                  is_lost ? ". That no longer moves the address: let a tracking script without a weight exit with 1"
@@ -217,13 +219,16 @@ bool examine(Program& program, const ScriptLine& line, Sources& sources, Finding
     const bool exists = sources.script("/etc/passwd", summary_of_users).contains(default_user);
     if (exists || line.rules.is_secure) program.user = default_user;
     if (!exists && line.rules.is_secure) {
-      say(Fate::differs, formatted("it needs the user {}, which was not found. Without that user, keepalived skips it", default_user));
+      say(Fate::differs,
+          formatted("it needs the user {}, which was not found. Without that user, keepalived skips it", default_user));
     }
   }
   if (program.user == "root") program.user.clear();
   say(Fate::carried_over, formatted("{}, as {}", path, program.user.empty() ? "root" : program.user));
   if (summary.empty()) say(Fate::differs, formatted("{} was not found here. Does it restart or stop something?", path));
-  if (std::ranges::any_of(program.words, [](const auto& word) { return is_among(word, {"|", "||", "&&", ";", ">"}); })) {
+  if (std::ranges::any_of(program.words, [](const auto& word) {
+        return is_among(word, {"|", "||", "&&", ";", ">"});
+      })) {
     say(Fate::differs, "no shell reads it, as under keepalived 2, so operators such as | are mere arguments");
   }
   std::string text = formatted("{}\n{}", join(program.words, " "), summary);

@@ -30,7 +30,8 @@ inline constexpr std::size_t most_line_bytes = 1023;
 struct File {
   std::string path;
   std::string text;
-  std::string pattern = {};  ///< with which FindFiles has found it; read_conf() sets it
+  std::string pattern = {};    ///< with which FindFiles has found it; read_conf() sets it
+  bool is_executable = false;  ///< from FindFiles; keepalived includes no such file
   friend bool operator==(const File&, const File&) = default;
 };
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
 # platform/listed: root's lists on this node: readiness.conf, the consent to roll-outs, and the files that they cover.
 duet_library(listed LAYER 4
-  SOURCES consent.cpp list.cpp survey.cpp
-  DEPENDS base loop model process)
+  SOURCES consent.cpp keepalived_files.cpp list.cpp survey.cpp
+  DEPENDS base keepalived loop model process)

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-// import: shows the Duet configuration that a Pacemaker CIB converts to.
+// import: shows the Duet configuration that a Pacemaker CIB converts to, and passes a keepalived.conf on.
+
+#include "cli/commands/keepalived/import.hpp"
 
 #include <array>
 
@@ -53,8 +55,14 @@ void note_refused_objects(Shell& shell, Cib& cib) {
 }  // namespace
 
 Outcome<Exit> import_cib(Shell& shell, const Invocation& call) {
-  const auto root = DUET_TRY(read_xml_file(call.args[0]));
-  auto cib = DUET_TRY(read_cib(root, {.unix_ms = shell.machine().unix_ms()}));
+  const std::string& first = call.args[0];
+  const bool has_node = names_a_node(first);
+  const auto text = DUET_TRY(text_of_file(has_node ? first.substr(first.find('=') + 1) : first));
+  if (has_node || looks_like_keepalived(text)) return import_keepalived(shell, call.args, text);
+  const auto root = parse_xml(text);
+  if (!root) return in_file(first, root.error());
+  if (call.args.size() > 2) return usage_failure("a CIB is one file for both nodes", "duet import CIB-FILE [NEW-FILE]");
+  auto cib = DUET_TRY(read_cib(*root, {.unix_ms = shell.machine().unix_ms()}));
   review_cib(cib);
   note_refused_objects(shell, cib);
   if (call.args.size() > 1) {
