@@ -24,14 +24,16 @@ bool take_timing(std::string_view keyword, const Statement& setting, Instance& i
     say(Fate::carried_over, formatted("arp_refresh={}", instance.refresh_seconds));
   } else if (keyword == "garp_master_delay") {
     const int seconds = number_in(setting, 1, 0, day, findings).value_or(5);
-    say(seconds > 0 && seconds <= 30 ? Fate::carried_over : Fate::differs, "Duet repeats its announcements for up to 30 s");
+    say(seconds > 0 && seconds <= 30 ? Fate::carried_over : Fate::differs,
+        "Duet repeats its announcements for up to 30 s");
   } else if (keyword == "garp_master_refresh_repeat") {
     say(setting.word(1) == "1" ? Fate::carried_over : Fate::differs, "each refresh is one announcement");
   } else if (keyword == "garp_extra_if" || keyword == "vmac_garp_intvl") {
     say(Fate::differs, "Duet repeats announcements only with the parameter arp_refresh");
   } else if (keyword == "advert_int" || keyword == "down_timer_adverts") {
     const bool is_usual = seconds_in(setting, findings) == (keyword == "advert_int" ? 1s : 3s);
-    say(is_usual ? Fate::carried_over : Fate::differs, "corosync's token decides when a node is lost, by default after 3 s");
+    say(is_usual ? Fate::carried_over : Fate::differs,
+        "corosync's token decides when a node is lost, by default after 3 s");
   } else {
     return false;
   }
@@ -77,8 +79,9 @@ class InstanceReader {
       if (setting.block.empty()) note(findings_, Fate::no_effect, setting, "it is empty");
       lists_.push_back(&setting);
     } else if (keyword == "priority") {
-      instance_.priority = number_in(setting, 1, 1, owner_priority, findings_).value_or(100);
-      say(Fate::carried_over, formatted("this node's score for {}", instance_.name));
+      const auto priority = number_in(setting, 1, 1, owner_priority, findings_);
+instance_.priority = priority.value_or(100);
+if (priority) say(Fate::carried_over, formatted("this node's score for {}", instance_.name));
     } else if (keyword == "state") {
       has_state_ = true;
       instance_.begins_as_master = instance_.begins_as_master || setting.word(1) == "MASTER";
@@ -101,7 +104,8 @@ class InstanceReader {
     } else if (keyword == "strict_mode" || keyword == "accept" || keyword == "no_accept") {
       (keyword == "strict_mode" ? strict_ : accept_) = &setting;
       if (keyword != "no_accept") say(Fate::no_effect, "Duet's addresses accept packets");
-    } else if (!take_timing(keyword, setting, instance_, findings_) && !scripts_.take_tracking(setting, read_.trackings) &&
+    } else if (!take_timing(keyword, setting, instance_, findings_) &&
+               !scripts_.take_tracking(setting, read_.trackings) &&
                !scripts_.take_notify(setting, plain_name(instance_.name), instance_.notifies)) {
       if (keyword == "unicast_src_ip" || keyword == "mcast_src_ip") source_ = setting.word(1);
       note_other(findings_, Section::instance, setting);
@@ -110,7 +114,8 @@ class InstanceReader {
 
   void settle_preemption(bool is_owner, bool is_strict) {
     if (preempt_ != nullptr && preempt_->keyword() == "nopreempt" && (is_owner || instance_.begins_as_master)) {
-      note(findings_, Fate::no_effect, *preempt_, formatted("keepalived ignores it with {}", is_owner ? "priority 255" : "state MASTER"));
+      note(findings_, Fate::no_effect, *preempt_,
+           formatted("keepalived ignores it with {}", is_owner ? "priority 255" : "state MASTER"));
     } else if (preempt_ != nullptr) {
       instance_.preempts = preempt_->keyword() == "preempt";
       note(findings_, Fate::carried_over, *preempt_, formatted("the stickiness of {}", instance_.name));
@@ -129,7 +134,7 @@ class InstanceReader {
   }
 
   void read_network() {
-    std::string interface{interface_ != nullptr ? interface_->word(1) : globals_.default_interface};
+    std::string interface { interface_ != nullptr ? interface_->word(1) : globals_.default_interface };
     if (!is_interface_name(interface)) interface.clear();
     if (interface_ != nullptr && instance_.needs_carrier) track_link(interface_->place, interface);
     std::ranges::stable_partition(lists_, [](const Statement* list) { return list->keyword() != "virtual_routes"; });
@@ -144,7 +149,8 @@ class InstanceReader {
         }
         const net::Family own = line.keyword().contains(':') ? net::Family::ipv6 : net::Family::ipv4;
         if (list->keyword() == "virtual_ipaddress" && own != (family = family.value_or(own))) {
-          note(findings_, Fate::no_effect, line, "keepalived skips it too: only virtual_ipaddress_excluded mixes IPv4 and IPv6");
+          note(findings_, Fate::differs, line,
+               "it is left out, as keepalived 2 does: only virtual_ipaddress_excluded mixes IPv4 and IPv6");
         } else if (const auto address = read_address(line, interface, findings_)) {
           instance_.addresses.push_back(*address);
           if (!instance_.needs_carrier && address->interface != interface) track_link(line.place, address->interface);
@@ -155,9 +161,11 @@ class InstanceReader {
 
   /// A list may name its own node too. Without the node's address, one of two entries is taken for that.
   void note_peers() {
-    const auto others = std::ranges::count_if(peers_->block, [&](const Statement& peer) { return peer.keyword() != source_; });
-    others > (source_.empty() ? 2 : 1) ? note(findings_, Fate::lost, *peers_, "a cluster of Duet has two nodes, and this has more")
-                                       : note(findings_, Fate::no_effect, *peers_, "corosync carries the heartbeats");
+    const auto others =
+        std::ranges::count_if(peers_->block, [&](const Statement& peer) { return peer.keyword() != source_; });
+    others > (source_.empty() ? 2 : 1)
+        ? note(findings_, Fate::lost, *peers_, "a cluster of Duet has two nodes, and this has more")
+        : note(findings_, Fate::no_effect, *peers_, "corosync carries the heartbeats");
   }
 
   const Globals& globals_;
@@ -187,7 +195,8 @@ void read_globals(const Statement& block, Globals& globals, Scripts& scripts, Fi
       globals.default_interface = setting.word(1);
       note(findings, Fate::carried_over, setting, "for instances without an interface");
     } else if (keyword == "vrrp_strict" || keyword == "smtp_server" || keyword == "notification_email") {
-      note(findings, Fate::no_effect, setting, keyword == "vrrp_strict" ? "Duet does not use VRRP" : "it only serves smtp_alert");
+      note(findings, Fate::no_effect, setting,
+           keyword == "vrrp_strict" ? "Duet does not use VRRP" : "it only serves smtp_alert");
     } else if (keyword == "smtp_alert" || keyword == "smtp_alert_vrrp") {
       note_mail(setting, globals, findings);
     } else if (!keyword.starts_with("vrrp_") || !take_timing(keyword.substr(5), setting, globals.defaults, findings)) {

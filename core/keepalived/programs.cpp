@@ -105,11 +105,11 @@ std::vector<std::string> controls_in(std::string_view text) {
         if (control.empty()) continue;
         const std::string phrase = join(control, " ");
         if (!std::ranges::contains(found, phrase)) found.push_back(phrase);
+        std::ranges::stable_partition(found, [](const std::string& one) { return one.contains("keepalived"); });
+        found.resize(std::min(found.size(), most_controls));
         break;
       }
     }
-    std::ranges::stable_partition(found, [](const std::string& phrase) { return phrase.contains("keepalived"); });
-    found.resize(std::min(found.size(), most_controls));
   }
   return found;
 }

@@ -80,7 +80,8 @@ void Scripts::take_setting(const Statement& setting, Definition& definition) {
     note_other(findings, Section::script, setting);
   }
   if (findings.size() == noted) {
-    findings.push_back({Fate::carried_over, setting.place, formatted("{}: of the tracker {}", setting.text, tracker.name)});
+    findings.push_back(
+        {Fate::carried_over, setting.place, formatted("{}: of the tracker {}", setting.text, tracker.name)});
   }
 }
 
@@ -113,15 +114,28 @@ bool Scripts::take_tracking(const Statement& statement, std::vector<Tracking>& t
 
 bool Scripts::take_notify(const Statement& statement, const std::string& owner, std::vector<Notify>& notifies) {
   const std::string& keyword = statement.keyword();
-  const std::string event = keyword == "notify" ? "any" : keyword.substr(keyword.starts_with("notify_") ? 7 : keyword.size());
-  if (keyword != "notify" && event != "master" && event != "backup" && event != "fault" && event != "stop") return false;
+  const std::string event =
+      keyword == "notify" ? "any" : keyword.substr(keyword.starts_with("notify_") ? 7 : keyword.size());
+  if (keyword != "notify" && event != "master" && event != "backup" && event != "fault" && event != "stop")
+    return false;
   if (std::ranges::contains(notifies, event, &Notify::event)) {
     note(findings_, Fate::no_effect, statement, "keepalived uses the first one");
     return true;
   }
   const ScriptLine line{statement, rules_};
-  if (auto program = read_program(line, findings_); program && examine(*program, line, sources_, findings_)) {
+  if (auto program = read_program(line, findings_); program && accept(*program, line)) {
     notifies.push_back({statement.place, event, formatted("{}-{}", owner, event), *program});
+  }
+  return true;
+}
+
+bool Scripts::accept(Program& program, const ScriptLine& line) {
+  if (!examine(program, line, sources_, findings_)) return false;
+  const std::string& path = program.words.front();
+  const bool is_packaged = path.starts_with("/bin/") || path.starts_with("/usr/bin/") || path.starts_with("/usr/sbin/");
+  if (program.user.empty() && !line.rules.is_secure && !is_packaged && !std::exchange(has_named_security_, true)) {
+    note(findings_, Fate::differs, line.statement,
+         "as with enable_script_security, Duet runs a script as root only if nobody else can change it");
   }
   return true;
 }
@@ -133,8 +147,9 @@ void Scripts::complete(Definition& definition) {
     auto program = read_program(*definition.script, findings_);
     if (program) tracker.test = own_test_for(*program);
     if (!tracker.test.empty()) {
-      note(findings_, Fate::carried_over, definition.script->statement, formatted("{}, which needs no script", tracker.test));
-    } else if (program && examine(*program, *definition.script, sources_, findings_)) {
+      note(findings_, Fate::carried_over, definition.script->statement,
+           formatted("{}, which needs no script", tracker.test));
+    } else if (program && accept(*program, *definition.script)) {
       tracker.program = *program;
     }
   }
@@ -160,7 +175,8 @@ std::optional<Tracker> Scripts::use(const Tracking& tracking) {
 
 void Scripts::note_unused() {
   for (const auto& [key, definition] : definitions_) {
-    if (!definition.is_used) note(findings_, Fate::no_effect, *definition.statement, formatted("nothing tracks {}", key.second));
+    if (!definition.is_used)
+      note(findings_, Fate::no_effect, *definition.statement, formatted("no instance uses {}", key.second));
   }
 }
 

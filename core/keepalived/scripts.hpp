@@ -45,11 +45,13 @@ class Scripts {
     bool is_used = false;
   };
   void take_setting(const Statement& setting, Definition& definition);
+  bool accept(Program& program, const ScriptLine& line);
   void complete(Definition& definition);
 
   Sources& sources_;
   Findings& findings_;
   ScriptRules rules_;
+  bool has_named_security_ = false;
   std::map<std::pair<bool, std::string>, Definition> definitions_;  ///< by whether it is a script, and its name
 };
 

@@ -9,7 +9,7 @@ target_include_directories(duet_fuzz_replay PRIVATE "${PROJECT_SOURCE_DIR}")
 target_link_libraries(duet_fuzz_replay PRIVATE duet_warnings)
 foreach(entry stream:codec exec:codec ipc:codec ledger:codec machine:codec node:codec setup:codec
         corosync:setup xvm_request:xvm xvm_session:xvm xvm_options:xvm xvm_notice:xvm host:fencehost hostconf:fencehost
-        hostorder:fencehost tls:tls config:cli_formats packets:net)
+        hostorder:fencehost tls:tls config:cli_formats packets:net keepalived:cli_formats)
   string(REGEX MATCH "^[a-z_]+" target ${entry})
   string(REGEX MATCH "[a-z_]+$" library ${entry})
   duet_program(${target}_fuzz SOURCES ${target}_fuzz.cpp DEPENDS ${library})
