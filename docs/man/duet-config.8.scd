@@ -106,6 +106,12 @@ examples, add *--help* to a command.
 	_/usr/share/doc/duet/from-pacemaker.md_ has the details, and describes the names *pcs*, *crm_mon*, *crm_verify* and
 	*stonith_admin* of the package duet-pcs.
 
+*duet import* [_NODE_=]_KEEPALIVED-CONF_|- [_NODE_=[_KEEPALIVED-CONF_]] [_NEW-FILE_]
+	Convert one node's keepalived.conf, or both nodes', to commands for *duet apply*. They are printed, or written to
+	_NEW-FILE_. Each directive is listed with its line: it carries over, has no effect, works differently, or cannot be
+	carried over; the exit code is 1 if there is anything of the last kind. With one file, the other node's priorities
+	are guessed. _/usr/share/doc/duet/from-keepalived.md_ has the directives and the limits.
+
 # ALERTS
 
 Alerts report failovers, failures and changes of health. *duet-alertd*(8) delivers them, and describes their options.
