@@ -95,7 +95,8 @@ class ConfReader {
 
   void add_service(SyncGroup group, std::vector<ReadInstance>& members) {
     Service& service = group.service;
-    const bool has_owner = std::ranges::contains(members, owner_priority, [](auto& one) { return one.instance.priority; });
+    const bool has_owner =
+        std::ranges::contains(members, owner_priority, [](auto& one) { return one.instance.priority; });
     std::vector<Tracker> trackers;
     const auto track = [&](const Tracking& tracking) {
       const auto tracker = scripts_.use(tracking);
@@ -127,14 +128,16 @@ class ConfReader {
     if (!service.instances.empty()) {
       conf_.services.push_back(std::move(service));
     } else if (service.is_sync_group) {
-      findings_.push_back({Fate::no_effect, service.place, formatted("vrrp_sync_group {}: it has no member", service.name)});
+      findings_.push_back(
+          {Fate::no_effect, service.place, formatted("vrrp_sync_group {}: it has no member", service.name)});
     }
   }
 
   void add_instance(Service& service, Instance instance) {
     std::erase_if(instance.addresses, [&](const Address& address) {
       if (taken_.emplace(address.ip, address.ip.needs_zone() ? address.interface : "").second) return false;
-      findings_.push_back({Fate::lost, address.place, formatted("{}: an earlier line has it too", address.ip.to_string())});
+      findings_.push_back(
+          {Fate::lost, address.place, formatted("{}: an earlier line has it too", address.ip.to_string())});
       return true;
     });
     if (!instance.addresses.empty()) {
@@ -186,7 +189,8 @@ Result<Conf> read_conf(const File& main, std::string_view node, const FindFiles&
   auto lines = DUET_TRY(expand(sources, node, conf.findings));
   const auto top = DUET_TRY(statements_of(std::move(lines), conf.findings));
   ConfReader{top, sources, conf}.add_services();
-  if (conf.services.empty()) conf.findings.push_back({Fate::lost, {main.path}, "vrrp_instance: there is none with an address"});
+  if (conf.services.empty())
+    conf.findings.push_back({Fate::lost, {main.path}, "vrrp_instance: there is none with an address"});
   for (Finding& finding : conf.findings) finding.text = abridge_line(finding.text, 400);
   conf.files = sources.files();
   return conf;
@@ -202,7 +206,8 @@ bool is_keepalived_conf(std::string_view text) {
   if (trimmed_front(text).starts_with('<')) return false;
   for (std::size_t end = 0; !text.empty(); text.remove_prefix(std::min(end + 1, text.size()))) {
     end = std::min(text.find_first_of("\r\n"), text.size());
-    const std::string_view line = trimmed_front(text.substr(0, end));
+    std::string_view line = trimmed_front(text.substr(0, end));
+    if (line.starts_with('@')) line = trimmed_front(line.substr(std::min(line.size(), line.find_first_of(" \t"))));
     for (const std::string_view keyword : {"vrrp_", "global_defs", "virtual_server", "include"}) {
       if (line.starts_with(keyword)) return true;
     }

@@ -2,8 +2,11 @@
 // See keywords.hpp.
 #include "core/keepalived/keywords.hpp"
 
-#include <algorithm>
 #include <array>
+#include <map>
+#include <set>
+
+#include "core/base/text.hpp"
 
 namespace duet::keepalived {
 
@@ -124,23 +127,25 @@ constexpr std::string_view block_keywords =
     "authentication auth_hmac virtual_server virtual_server_group SSL bfd_instance garp_group linkbeat_interfaces "
     "interface_up_down_delays";
 
-bool has_keyword(std::string_view list, std::string_view word) {
-  for (std::size_t at = 0; !word.empty() && (at = list.find(word, at)) != std::string_view::npos; ++at) {
-    const std::size_t end = at + word.size();
-    if ((at == 0 || list[at - 1] == ' ') && (end == list.size() || list[end] == ' ')) return true;
-  }
-  return false;
+const KeywordRow* row_of(Section section, std::string_view keyword) {
+  static const auto rows = [] {
+    std::map<std::pair<Section, std::string_view>, const KeywordRow*> all;
+    for (const KeywordRow& row : keyword_rows) {
+      for (const std::string_view one : split(row.keywords, ' ')) all[{row.section, one}] = &row;
+    }
+    return all;
+  }();
+  const auto found = rows.find({section, keyword});
+  return found == rows.end() ? nullptr : found->second;
 }
 
 }  // namespace
 
 void note_other(Findings& findings, Section section, const Statement& statement) {
-  const auto* const row = std::ranges::find_if(keyword_rows, [&](const KeywordRow& one) {
-    return one.section == section && has_keyword(one.keywords, statement.keyword());
-  });
-  if (row == keyword_rows.end() && statement.has_block) {
+  const KeywordRow* const row = row_of(section, statement.keyword());
+  if (row == nullptr && statement.has_block) {
     note(findings, Fate::lost, statement, "keepalived has no such block in this place. Is a '}' missing or spare?");
-  } else if (row == keyword_rows.end()) {
+  } else if (row == nullptr) {
     note(findings, Fate::no_effect, statement, "keepalived has no such keyword in this place, and skips it");
   } else if (statement.has_block && statement.block.empty()) {
     note(findings, Fate::no_effect, statement, "it is empty");
@@ -152,7 +157,8 @@ void note_other(Findings& findings, Section section, const Statement& statement)
 }
 
 bool check_block(Findings& findings, const Statement& statement) {
-  if (statement.has_block == has_keyword(block_keywords, statement.keyword())) return true;
+  static const std::set with_block{std::from_range, split(block_keywords, ' ')};
+  if (statement.has_block == with_block.contains(statement.keyword())) return true;
   note(findings, Fate::lost, statement, statement.has_block ? "keepalived has no such block" : "its '{' is missing");
   return false;
 }

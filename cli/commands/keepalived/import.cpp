@@ -7,6 +7,7 @@
 #include <ranges>
 
 #include "cli/formats/keepalived/conversion.hpp"
+#include "cli/formats/other_formats.hpp"
 #include "cli/render/import_json.hpp"
 #include "cli/shell/config_file.hpp"
 #include "cli/shell/files.hpp"
@@ -65,6 +66,12 @@ Result<std::vector<keepalived::File>> find_for(const std::string& main, std::str
 }
 
 Outcome<keepalived::Conf> read_node(const NodeFile& file, const std::string& text) {
+  if (!looks_like_keepalived(text)) {
+    return in_file(file.path, other_format(text).value_or(
+                                  Failure{.code = Exit::data,
+                                          .what = "it is no keepalived.conf",
+                                          .fix = "name the file that has the vrrp_instance, or includes it"}));
+  }
   auto conf = keepalived::read_conf({file.path, text}, file.node, std::bind_front(find_for, file.path));
   if (conf) return std::move(*conf);
   return failure({.code = Exit::data, .what = conf.error().what, .fix = conf.error().fix});

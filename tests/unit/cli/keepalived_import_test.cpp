@@ -48,7 +48,7 @@ TEST_CASE("import: one keepalived.conf is this node's, and corosync.conf names t
 }
 
 TEST_CASE("import: a second keepalived.conf without a node's name is not overwritten", "[cli][keepalived]") {
-  FakeDaemon daemon;
+  FakeDaemon daemon = furnished();
   const PlanFile one{keepalived_text("priority 90")};
   const PlanFile four{keepalived_text("priority 80")};
   const Printed printed = duet(daemon, "import " + one.path() + " " + four.path());
@@ -70,6 +70,8 @@ TEST_CASE("import: a copy's includes are looked for beside it, and a missing one
   CHECK_THAT(printed.out, Catch::Contains(":2: include /etc/keepalived/nothing.d/*.conf: no file matches"));
   const PlanFile broken{keepalived_text("priority {{ priority }}")};
   CHECK(duet(daemon, "import " + broken.path()).code == 65);
+  const PlanFile empty{""};
+  CHECK_THAT(duet(daemon, "import a=" + empty.path()).err, Catch::Contains("it is empty"));
 }
 
 }  // namespace duet::cli::test
