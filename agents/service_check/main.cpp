@@ -13,8 +13,11 @@
 #include <span>
 
 #include "agents/service_check/attempt.hpp"
+#include "agents/service_check/presence.hpp"
 #include "agents/service_check/script.hpp"
+#include "core/base/duration_text.hpp"
 #include "platform/clock/clock.hpp"
+#include "platform/listed/script.hpp"
 
 namespace duet::service_check {
 
@@ -77,9 +80,20 @@ int keep_asking(CURLM* transfers, const ServiceCheck& check, bool overlap) {
   return give_up("libcurl has failed", EX_SOFTWARE);
 }
 
+/// Stays root, because /proc may hide the processes of others.
+int look_at_machine(const std::vector<std::string>& arguments) {
+  const auto interval = parse_duration(arguments[2]);
+  if (!interval || *interval <= Duration{0}) return give_up("the interval is no time", EX_USAGE);
+  if (prctl(PR_SET_PDEATHSIG, SIGKILL, 0, 0, 0) != 0) return give_up("cannot follow the parent's end", EX_OSERR);
+  (arguments[0] == "--process" ? keep_seeking_process : keep_watching_links)(arguments[1], *interval, print);
+  return 0;
+}
+
 int run(const std::vector<std::string>& arguments) {
+  if (arguments.size() == 3 && (arguments[0] == "--process" || arguments[0] == "--interface"))
+    return look_at_machine(arguments);
   const auto separator = std::ranges::find(arguments, "--");
-  const std::vector<std::string> script{separator == arguments.end() ? separator : separator + 1, arguments.end()};
+  ListedScript script{{separator == arguments.end() ? separator : separator + 1, arguments.end()}};
   Attributes settings;
   for (const CheckOption& option : check_options()) {  // see check_environment()
     const std::string name{option.name};
@@ -90,6 +104,8 @@ int run(const std::vector<std::string>& arguments) {
     const std::size_t equals = argument.find('=');
     if (argument == "--overlap") {
       overlap = true;
+    } else if (argument.starts_with("--user=")) {
+      script.user = argument.substr(equals + 1);
     } else if (equals != std::string::npos && check_option(argument.substr(0, equals)) != nullptr) {
       settings[argument.substr(0, equals)] = argument.substr(equals + 1);
     } else {
@@ -98,9 +114,10 @@ int run(const std::vector<std::string>& arguments) {
   }
   const auto check = parse_check(settings);
   if (!check) return give_up(check.error().what + "; allowed: " + check.error().fix, EX_USAGE);
-  if (check->is_script() == script.empty())
+  if (check->is_script() == script.command.empty())
     return give_up("check-script=NAME and -- PROGRAM [ARGUMENT]... go together", EX_USAGE);
   if (check->is_script()) {
+    if (!script.user.empty()) drop_daemon_habits();
     if (prctl(PR_SET_PDEATHSIG, SIGKILL, 0, 0, 0) == 0) keep_running_script(*check, script, print);
     return give_up("no process could be made for the script", EX_OSERR);
   }

@@ -7,12 +7,11 @@
 #include <unistd.h>
 
 #include <csignal>
-#include <filesystem>
 #include <thread>
 
 #include "core/base/duration_text.hpp"
 #include "platform/clock/clock.hpp"
-#include "platform/process/agent_file.hpp"
+#include "platform/listed/script.hpp"
 #include "platform/process/run.hpp"
 
 namespace duet::service_check {
@@ -26,18 +25,17 @@ std::string failure_of_script(const ServiceCheck& check, const FinishedRun& run)
   return run.output.contains(check.text) ? "" : "the script's output lacks the check-text";
 }
 
-bool attempt_script(const ServiceCheck& check, const std::vector<std::string>& command,
+bool attempt_script(const ServiceCheck& check, const ListedScript& script,
                     const std::function<bool(const CheckReport&)>& print) {
   const Instant began = boot_now();
-  const std::filesystem::path path = command.front();
-  const auto program = open_agent(path.parent_path(), path.filename());
+  const auto program = prepare_script(script);
   if (!program) return print({CheckVerdict::impossible, began, boot_now(), program.error().what});
-  const auto run =
-      run_to_end({.program = program->path,
-                  .command = command,
-                  .environment = {"PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "LC_ALL=C"},
-                  .limit = check.timeout,
-                  .children_survive = true});
+  const auto run = run_to_end({.program = program->program,
+                               .command = script.command,
+                               .environment = program->environment,
+                               .limit = check.timeout,
+                               .children_survive = true,
+                               .account = program->account});
   if (!run) return print({CheckVerdict::impossible, began, boot_now(), run.error().what});
   const std::string why = failure_of_script(check, *run);
   bool is_read = print({why.empty() ? CheckVerdict::passed : CheckVerdict::failed, began, boot_now(), why});
@@ -64,7 +62,7 @@ bool lead_attempt(pid_t parent) {
 
 }  // namespace
 
-void keep_running_script(const ServiceCheck& check, const std::vector<std::string>& command,
+void keep_running_script(const ServiceCheck& check, const ListedScript& script,
                          const std::function<bool(const CheckReport&)>& print) {
   for (const pid_t parent = getpid();;) {
     const Instant next = boot_now() + check.interval;
@@ -72,7 +70,7 @@ void keep_running_script(const ServiceCheck& check, const std::vector<std::strin
     if (attempt < 0) return;
     if (attempt == 0) {
       if (!lead_attempt(parent)) _exit(1);
-      if (!attempt_script(check, command, print)) kill(parent, SIGTERM);
+      if (!attempt_script(check, script, print)) kill(parent, SIGTERM);
       kill_attempt(0);
     }
     int status = 0;

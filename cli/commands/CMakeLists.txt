@@ -15,6 +15,7 @@ duet_library(cli LAYER 11
           pacemaker/pacemaker.cpp pacemaker/take_over.cpp resources/agent_show.cpp resources/clone.cpp
           resources/debug.cpp resources/defaults.cpp resources/group.cpp resources/relocate.cpp
           resources/resource_change.cpp resources/resource_create.cpp resources/resource_show.cpp
+          resources/scripts.cpp
           resources/utilization.cpp run.cpp tables/table.cpp tables/table_agents.cpp tables/table_alert.cpp
           tables/table_cluster.cpp tables/table_constraint.cpp tables/table_general.cpp tables/table_node.cpp
           tables/table_placement.cpp tables/table_resource.cpp tables/table_status.cpp tables/table_stonith.cpp

@@ -52,6 +52,8 @@ HandlerType relocate_show, relocate_run, relocate_clear;
 HandlerType tag_config, tag_create, tag_update, tag_delete;
 // utilization.cpp
 HandlerType resource_utilization, node_utilization;
+// scripts.cpp
+HandlerType resource_track, resource_untrack, resource_notify;
 // property.cpp
 HandlerType property_show, property_set, property_unset, property_describe, property_defaults;
 // status.cpp

@@ -14,6 +14,7 @@
 #include "core/model/config/alerts.hpp"
 #include "core/model/config/group_order.hpp"
 #include "core/model/config/members.hpp"
+#include "core/model/config/scripts.hpp"
 #include "core/model/config/stateless.hpp"
 #include "core/model/text.hpp"
 
@@ -60,6 +61,7 @@ class CommandWriter {
       const Attributes meta = early_meta(group.id, typed_meta(group));
       if (!meta.empty()) add(formatted("resource meta {}{}", group.id, pairs(meta)));
     }
+    for (const std::string& words : scripts_) add(words);
     for (const auto& clone : config_.clones) {
       if (wanted(clone.id))
         add(formatted("resource clone {} {}{} --no-default-ops", clone.child, clone.id, pairs(clone.meta)));
@@ -86,8 +88,22 @@ class CommandWriter {
 
   [[nodiscard]] std::string pairs(const Attributes& attributes) const { return pair_words(attributes, secrets_); }
 
+  /// Trackers and notify scripts have commands of their own.
+  void take_scripts(const ObjectId& id, Attributes& meta) {
+    std::erase_if(meta, [&](const auto& item) {
+      const auto& [name, value] = item;
+      if (!is_script_meta(name) || script_meta_fault(name, value)) return false;
+      const std::string words = name == notify_scripts_name
+                                    ? "notify " + id
+                                    : formatted("track {} {}", id, name.substr(tracker_prefix.size()));
+      scripts_.push_back("resource " + words + pairs(read_settings(value).value_or(Attributes{})));
+      return true;
+    });
+  }
+
   /// A stateless service is accepted only once it is complete, and the part with its address first.
   Attributes early_meta(const ObjectId& id, Attributes meta) {
+    take_scripts(id, meta);
     if (!is_marked_stateless(meta)) return meta;
     const bool has_address = std::ranges::any_of(primitives_of(config_, id), [this](const ObjectId& member) {
       return config_.primitive(member)->agent.address_parameter() != nullptr;
@@ -163,6 +179,7 @@ class CommandWriter {
   const std::vector<std::string>& ids_;
   Secrets secrets_;
   std::vector<std::string> lines_;
+  std::vector<std::string> scripts_;
   std::vector<std::string> stateless_;  ///< the commands that come last
 };
 

@@ -158,6 +158,29 @@ DUET_MESSAGE(AnnounceAddresses) {
   DUET_FIELD(addresses, as::List{limits::resources});
 }
 
+DUET_MESSAGE(WantedTracker) {
+  DUET_FIELD(attribute, as::name);
+  DUET_FIELD(settings);
+  DUET_FIELD(verdict, as::Text{});
+}
+
+DUET_MESSAGE(RunTrackers) {
+  DUET_FIELD(trackers, as::List{limits::attributes});
+}
+
+DUET_MESSAGE(NotifyState) {
+  DUET_FIELD(resource, as::id);
+  DUET_FIELD(state, as::or_empty(as::name));
+  DUET_FIELD(script, as::or_empty(as::name));
+  DUET_FIELD(any, as::or_empty(as::name));
+  DUET_FIELD(arguments, as::List{4}, as::name);
+  DUET_FIELD(forgets_failure);
+}
+
+DUET_MESSAGE(NotifyStates) {
+  DUET_FIELD(states, as::List{limits::attributes});
+}
+
 DUET_MESSAGE(ExecRequest) {
   one_of<pass>(check, wire, value, "", "an order that is known here", DUET_CASE(hello, ExecHello),
                DUET_CASE(run_agent, RunAgent), DUET_CASE(cancel_run, CancelRun), DUET_CASE(ack_result, AckResult),
@@ -166,7 +189,8 @@ DUET_MESSAGE(ExecRequest) {
                DUET_CASE(reboot_now, RebootNow), DUET_CASE(query_metadata, QueryMetadata),
                DUET_CASE(derive_notice_key, DeriveNoticeKey), DUET_CASE(rely_on_sbd, RelyOnSbd),
                DUET_CASE(examine_readiness, ExamineReadiness), DUET_CASE(gate_units, GateUnits),
-               DUET_CASE(ask_for_addresses, AskForAddresses), DUET_CASE(announce_addresses, AnnounceAddresses));
+               DUET_CASE(ask_for_addresses, AskForAddresses), DUET_CASE(announce_addresses, AnnounceAddresses),
+               DUET_CASE(run_trackers, RunTrackers), DUET_CASE(notify_states, NotifyStates));
 }
 
 DUET_MESSAGE(KeptRun) {
@@ -220,11 +244,15 @@ DUET_MESSAGE(AddressesHeard) {
   DUET_FIELD(ties, as::List{limits::resources});
 }
 
+DUET_MESSAGE(ScriptReport) {
+  DUET_FIELD(attributes, as::List{limits::attributes});
+}
+
 DUET_MESSAGE(ExecReply) {
   one_of<pass>(check, wire, value, "", "a reply that is known here", DUET_CASE(welcome, ExecWelcome),
                DUET_CASE(run_begun, RunBegun), DUET_CASE(run_ended, RunEnded), DUET_CASE(resource_hint, ResourceHint),
                DUET_CASE(fitness, Fitness), DUET_CASE(boot_link_removed, BootLinkRemoved),
-               DUET_CASE(addresses_heard, AddressesHeard));
+               DUET_CASE(addresses_heard, AddressesHeard), DUET_CASE(script_report, ScriptReport));
 }
 
 }  // namespace duet::v1

@@ -8,6 +8,7 @@
 #include "core/base/limits.hpp"
 #include "core/codec/config_wire.hpp"
 #include "core/codec/exec_wire.hpp"
+#include "core/model/config/scripts.hpp"
 #include "core/model/options/service_check.hpp"
 
 namespace duet::v1 {
@@ -104,6 +105,7 @@ DUET_MESSAGE(TryCheck) {
   if constexpr (pass == Pass::take) {
     // The settings become the environment of a program that root starts.
     for (const auto& [name, text] : value.settings) {
+      if (is_tracker_test(value.settings) && is_only_of_trackers(name)) continue;  // these do not
       if (check_option(name) == nullptr) check.refuse("settings", name, "a setting of a service check");
     }
   }

@@ -11,6 +11,7 @@
 #include "core/health/agent_reports.hpp"
 #include "core/health/clones.hpp"
 #include "core/health/person_needed.hpp"
+#include "core/health/script_reports.hpp"
 #include "core/health/serving.hpp"
 #include "core/health/status_parts.hpp"
 #include "core/message/cut_off.hpp"
@@ -87,6 +88,7 @@ class Judge {
     fitness(Ability::fence, Ability::keep_stopped);  // after the devices, whose own errors say more
     crash_loops();
     add_all(agent_reports(view_));
+    add_all(script_reports(view_));
     barred();
     add_all(unready_reasons(view_));
     for (const AdminRequest& request : view_.overrides) {
@@ -424,7 +426,8 @@ class Judge {
     // Who must be with another goes where that one goes: what bars it is told of the other.
     if (!free || here || verdict.why.front().reason == Reason::colocation) return false;
     if (std::ranges::all_of(verdict.why, [this](const Why& ban) {
-          return ban.reason == Reason::colocation || follows_marker(view_.effective, ban);
+          return ban.reason == Reason::colocation || ban.reason == Reason::tracker ||
+                 follows_marker(view_.effective, ban);
         }))
       return false;
     const bool is_last_resort =

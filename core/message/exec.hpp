@@ -127,10 +127,37 @@ struct AskForAddresses {
 struct AnnounceAddresses {
   std::vector<FloatingAddress> addresses;
 };
+struct WantedTracker {
+  std::string attribute;  ///< the name under which its verdict is reported
+  Attributes settings;    ///< Tracker::test
+  std::string verdict;    ///< the last one of this boot, from which a new checker goes on; empty: none
+  friend bool operator==(const WantedTracker&, const WantedTracker&) = default;
+};
+/// Run these trackers until the next such order. The answers are ScriptReports.
+struct RunTrackers {
+  std::vector<WantedTracker> trackers;
+  friend bool operator==(const RunTrackers&, const RunTrackers&) = default;
+};
+/// What this node is for a resource that has notify scripts.
+struct NotifyState {
+  ObjectId resource;
+  std::string state = {};                   ///< such as MASTER; empty: the last one stays
+  std::string script = {};                  ///< the name of that state's script; may be empty
+  std::string any = {};                     ///< the name of the script for all states; may be empty
+  std::vector<std::string> arguments = {};  ///< for `any`
+  bool forgets_failure = false;
+  friend bool operator==(const NotifyState&, const NotifyState&) = default;
+};
+/// Start the scripts of each state that differs from the last one of this boot. Resources not listed are forgotten.
+struct NotifyStates {
+  std::vector<NotifyState> states;
+  friend bool operator==(const NotifyStates&, const NotifyStates&) = default;
+};
 
-using ExecRequest = std::variant<ExecHello, RunAgent, CancelRun, AckResult, RunFenceAgent, WatchResource,
-                                 UnwatchResource, ForgetResource, RebootNow, QueryMetadata, DeriveNoticeKey, RelyOnSbd,
-                                 ExamineReadiness, GateUnits, AskForAddresses, AnnounceAddresses>;
+using ExecRequest =
+    std::variant<ExecHello, RunAgent, CancelRun, AckResult, RunFenceAgent, WatchResource, UnwatchResource,
+                 ForgetResource, RebootNow, QueryMetadata, DeriveNoticeKey, RelyOnSbd, ExamineReadiness, GateUnits,
+                 AskForAddresses, AnnounceAddresses, RunTrackers, NotifyStates>;
 
 // ---- execd -> duetd -------------------------------------------------------------------------------------------------
 
@@ -183,8 +210,13 @@ struct AddressesHeard {
   std::vector<AddressHeard> addresses;
   std::vector<ResourceFault> ties = {};
 };
+/// Verdicts of trackers and failures of notify scripts, as values of node attributes. An empty one deletes.
+struct ScriptReport {
+  Attributes attributes;
+};
 
 /// A Fitness replaces the one before. It is sent when it changes, and every 2 s as a sign of life.
-using ExecReply = std::variant<ExecWelcome, RunBegun, RunEnded, ResourceHint, Fitness, BootLinkRemoved, AddressesHeard>;
+using ExecReply =
+    std::variant<ExecWelcome, RunBegun, RunEnded, ResourceHint, Fitness, BootLinkRemoved, AddressesHeard, ScriptReport>;
 
 }  // namespace duet

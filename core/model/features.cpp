@@ -5,11 +5,15 @@
 #include <algorithm>
 #include <array>
 
+#include "core/model/config/scripts.hpp"
+
 namespace duet {
 
 std::span<const FeatureInfo> feature_table() {
   // A row goes when the floor reaches its minor.
-  static constexpr std::array<FeatureInfo, 0> rows{};
+  static constexpr auto rows = std::to_array<FeatureInfo>({
+      {"trackers or notify scripts", 7, uses_scripts},
+  });
   return rows;
 }
 

@@ -27,6 +27,7 @@ std::string_view to_string(Reason reason) {
     case Reason::unavailable: return "unavailable";
     case Reason::caused_fencing: return "caused_fencing";
     case Reason::crash_loop: return "crash_loop";
+    case Reason::tracker: return "tracker";
     case Reason::disabled: return "disabled";
     case Reason::stop_all: return "stop_all";
     case Reason::fatal: return "fatal";

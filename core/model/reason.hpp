@@ -30,6 +30,7 @@ enum class Reason : std::uint8_t {
   unavailable,  ///< a probe found the resource's software missing
   caused_fencing,
   crash_loop,
+  tracker,  ///< it bars the node, or has no verdict there yet
   // A resource must run nowhere.
   disabled,
   stop_all,

@@ -194,6 +194,7 @@ void NodeCore::Impl::apply_tick(NodeId sender, const Tick& tick) {
 void NodeCore::Impl::apply_proposal(NodeId sender, const Propose& proposal) {
   const auto* action = std::get_if<ClusterAction>(&proposal.body.body);
   if (action != nullptr && std::holds_alternative<RenewReadiness>(*action)) members.readiness.renew();
+  if (const auto* cleanup = std::get_if<CleanupResource>(action)) resources.scripts.cleaned_up(*cleanup);
   if (action != nullptr) return handler.apply(writer, sender, proposal, *action);
   if (!node::is_provisional(state, proposal.body)) {
     config.standby.yield_to(writer, std::get<std::vector<ConfigEdit>>(proposal.body.body));
@@ -236,6 +237,7 @@ void NodeCore::Impl::executor_replied(const ExecReply& reply) {
   }
   if (const auto* link = std::get_if<BootLinkRemoved>(&reply)) return resources.unit_gates.link_removed(*link);
   if (const auto* heard = std::get_if<AddressesHeard>(&reply)) return resources.stateless.heard(*heard);
+  if (const auto* report = std::get_if<ScriptReport>(&reply)) return resources.scripts.reported(*report);
   if (const auto* fitness = std::get_if<Fitness>(&reply)) {
     resources.retries.checks_reported(*fitness);
     return members.fitness.executor_reported(*fitness);
@@ -276,8 +278,9 @@ void NodeCore::Impl::poll() {
   members.changes.poll();
   members.leave_inquiry.poll();  // before the fencing, which waits for its first question
   fencing.evidence.poll_slow_disk();
-  base.transport.poll();     // after the evidence, which lifts a finding
-  base.fork.poll();          // before the join, so that no disk has a join and still a fork
+  base.transport.poll();  // after the evidence, which lifts a finding
+  base.fork.poll();       // before the join, so that no disk has a join and still a fork
+  resources.scripts.poll_trackers();
   config.attributes.poll();  // before the join report, so that no promotion precedes the merge
   members.reporter.poll(members.fence_controller.agent_may_still_strike());
   config.commits.poll();
@@ -308,6 +311,7 @@ void NodeCore::Impl::poll() {
   resources.carrier.poll();
   resources.monitors.poll();
   resources.unit_gates.poll();
+  resources.scripts.poll_states();
   members.readiness.poll();
   services.plan_status.end_round();
   resources.operations.poll();

@@ -23,6 +23,7 @@
 #include "core/node/resources/operations.hpp"
 #include "core/node/resources/orders.hpp"
 #include "core/node/resources/role_flaps.hpp"
+#include "core/node/resources/script_orders.hpp"
 #include "core/node/resources/start_retries.hpp"
 #include "core/node/resources/stateless_takeover.hpp"
 #include "core/node/resources/unit_gates.hpp"
@@ -106,6 +107,7 @@ struct ResourceParts {
   CarrierLoss carrier{services, base.heartbeat};
   MonitorScheduler monitors{services, config.resources, base.planner, software, carrier};
   UnitGates unit_gates{services};
+  ScriptOrders scripts{services, config.attributes};
   StatelessTakeover stateless{services, writer};
 };
 

@@ -11,6 +11,7 @@
 #include "core/model/config/stateless.hpp"
 #include "core/model/options/service_check.hpp"
 #include "core/model/state/migration.hpp"
+#include "core/model/state/script_state.hpp"
 #include "core/policy/check_state.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/plan.hpp"
@@ -86,6 +87,17 @@ void finish_waits(const ClusterConfig& config, ClusterState& state) {
   }
 }
 
+/// A verdict that is awaited turns out well.
+void finish_trackers(const ClusterConfig& config, ClusterState& state) {
+  for (const Tracker& tracker : trackers_of(config)) {
+    for (const Node& node : config.nodes) {
+      if (verdict_on(state, tracker, node.id).kind != TrackerVerdict::Kind::awaited) continue;
+      const TrackerVerdict verdict{tracker.reverse ? TrackerVerdict::Kind::fails : TrackerVerdict::Kind::passes};
+      state.attributes[{AttributeKind::transient, node.id, tracker.attribute()}].in_force = verdict.text();
+    }
+  }
+}
+
 void fence(ClusterState& state, NodeId target, const BootId& boot) {
   NodeState& node = state.nodes[target];
   node.membership = Membership::absent;
@@ -107,6 +119,7 @@ Forecast forecast(const PolicyInput& input, std::size_t max_rounds, const std::s
   };
   result.end = input.state;
   finish_pending(input.config, result.end);
+  finish_trackers(input.config, result.end);
   for (auto& [id, node] : result.end.nodes) node.awaits_unfencing = false;  // that succeeds too
   for (std::size_t round = 0; round < max_rounds; ++round) {
     finish_waits(input.config, result.end);

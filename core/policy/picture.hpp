@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "core/model/config/clone.hpp"
+#include "core/model/config/scripts.hpp"
 #include "core/model/options/node_health.hpp"
 #include "core/model/plan.hpp"
 
@@ -88,6 +89,7 @@ struct Resource {
   const ResourceState* state = nullptr;              ///< never null
   std::vector<const ResourceOnNode*> on;             ///< per node, never null
   std::vector<const LocationConstraint*> locations;  ///< its own, its group's and its clone's
+  std::vector<const Tracker*> trackers;              ///< its own, or those of its group and all members
   std::vector<std::size_t> colocations;              ///< edges in which it follows
   std::vector<std::size_t> followers;                ///< edges in which others follow it
   std::vector<std::size_t> before;                   ///< order edges in which it is `then`
@@ -106,6 +108,10 @@ struct Resource {
   [[nodiscard]] const std::string& name() const { return is_role ? role_name : id(); }
   /// For sentences about an earlier member of its group.
   [[nodiscard]] const char* follows() const { return member.beside ? "is listed after" : "starts after"; }
+  /// That of a group counts once, with its first member.
+  [[nodiscard]] bool counts_weight_of(const Tracker& tracker) const {
+    return tracker.owner == id() || (group != nullptr && tracker.owner == group->id && member.leads);
+  }
   [[nodiscard]] bool may_be_on(std::size_t node) const { return !home || *home == node; }
 };
 
@@ -154,6 +160,7 @@ class Picture {
   /// One for a primitive or group; of a clone, one for each instance or, with `promoted`, for each promoted role.
   [[nodiscard]] std::vector<Chain> chains(std::string_view id, bool promoted) const;
 
+  std::vector<Tracker> trackers_;
   std::deque<ResourceState> views_;
   std::deque<LocationConstraint> from_rules_;                  ///< one for each rule and each node on which it holds
   std::map<std::string_view, std::size_t> index_;              ///< the first resource of each primitive

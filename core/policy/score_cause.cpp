@@ -5,6 +5,7 @@
 #include <map>
 
 #include "core/base/format.hpp"
+#include "core/model/state/script_state.hpp"
 
 namespace duet::policy {
 
@@ -42,6 +43,16 @@ class LargestAdvantage {
       sum += advantage;
     }
     return sum;
+  }
+
+  void offer_trackers(const Resource& resource) {
+    for (const Tracker* tracker : resource.trackers) {
+      const auto weight_on = [&](std::size_t n) {
+        const NodeId node = board_.picture.nodes[n].id;
+        return Score{weight_in_force(*tracker, verdict_on(board_.picture.input.state, *tracker, node))};
+      };
+      if (resource.counts_weight_of(*tracker)) offer(lead(weight_on), "the tracker ", tracker->name);
+    }
   }
 
   void offer_colocations(const Resource& resource) {
@@ -84,6 +95,7 @@ std::string score_cause(const Board& board, const Chain& chain, std::size_t node
     const Resource& resource = board.resource(i);
     const std::int64_t of_locations = largest.offer_locations(resource);
     largest.offer_colocations(resource);
+    largest.offer_trackers(resource);
     if (resource.is_role && i == chain.front())
       largest.offer(largest.own_lead(i) - of_locations, "its agent's promotion scores");
     stickiness += largest.lead(

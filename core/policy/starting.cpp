@@ -5,6 +5,7 @@
 
 #include "core/base/format.hpp"
 #include "core/base/mutant.hpp"
+#include "core/model/state/script_state.hpp"
 #include "core/policy/instance_restart.hpp"
 #include "core/policy/takeover.hpp"
 
@@ -133,6 +134,11 @@ std::vector<Why> start_obstacles(const Assessment& facts, std::size_t resource, 
   for (std::size_t bit = 0; bit < start_blocker_count; ++bit) {
     if (!facts.at(resource, node).start_blockers[bit]) continue;
     out.push_back(why_of(static_cast<StartBlocker>(bit), picture, info, picture.nodes[node]));
+  }
+  for (const Tracker* tracker : info.trackers) {
+    const TrackerVerdict verdict = verdict_on(picture.input.state, *tracker, picture.nodes[node].id);
+    if (verdict.kind == TrackerVerdict::Kind::awaited)
+      out.push_back({Reason::tracker, verdict_sentence(*tracker, verdict, picture.nodes[node].name)});
   }
   if (auto why = address_obstacle(*info.state)) out.push_back(std::move(*why));
   for (std::size_t other = 0; other < picture.nodes.size(); ++other) {

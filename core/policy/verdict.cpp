@@ -7,6 +7,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/model/config/operating_state.hpp"
+#include "core/model/state/script_state.hpp"
 #include "core/policy/crash_loop.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/promotion.hpp"
@@ -125,9 +126,24 @@ void add_node_health(const Resource& resource, const NodeInfo& node, NodeVerdict
   }
 }
 
+/// A tracker without a weight bars the whole group, as a fault does in keepalived's sync group.
+void add_trackers(const Picture& picture, const Resource& resource, const NodeInfo& node, NodeVerdict& verdict) {
+  for (const Tracker* tracker : resource.trackers) {
+    if (tracker->is_implied()) continue;
+    const TrackerVerdict tracked = verdict_on(picture.input.state, *tracker, node.id);
+    if (is_fault(*tracker, tracked)) {
+      forbid(verdict, {Reason::tracker, verdict_sentence(*tracker, tracked, node.name)},
+             formatted("repair what it tests, or: duet resource untrack {} {}", tracker->owner, tracker->name));
+    } else if (resource.counts_weight_of(*tracker)) {
+      verdict.score = verdict.score + Score{weight_in_force(*tracker, tracked)};
+    }
+  }
+}
+
 void locations(const Picture& picture, const Resource& resource, std::size_t node, NodeVerdict& verdict) {
   const NodeInfo& info = picture.nodes[node];
   add_node_health(resource, info, verdict);
+  add_trackers(picture, resource, info, verdict);
   bool named = false;
   for (const LocationConstraint* constraint : resource.locations) {
     if (constraint->node != info.id) continue;

@@ -11,6 +11,7 @@
 #include "core/model/config/known_agents.hpp"
 #include "core/model/options/service_check.hpp"
 #include "core/model/reports/finding_codes.hpp"
+#include "core/model/state/script_state.hpp"
 
 namespace duet {
 
@@ -33,10 +34,22 @@ void make_public(const PublicText& filter, std::string& text) {
   text = filter.sentence(text, hidden_from_readers);
 }
 
+/// Readers need the trackers and notify scripts to judge the cluster as root does.
+std::string public_script_line(const std::string& value) {
+  Attributes settings = read_settings(value).value_or(Attributes{});
+  if (settings.contains("url")) settings["url"] = public_url(settings["url"]);
+  if (settings.contains("text")) settings["text"] = hidden_text;
+  return settings_text(settings);
+}
+
 void keep_public(Attributes& settings) {
   std::erase_if(settings, [](const auto& item) {
+    if (is_script_meta(item.first)) return script_meta_fault(item.first, item.second).has_value();
     return item.first != check_url_name && !is_public_setting(item.first, item.second);
   });
+  for (auto& [name, value] : settings) {
+    if (is_script_meta(name)) value = public_script_line(value);
+  }
   if (const auto url = settings.find(check_url_name); url != settings.end()) url->second = public_url(url->second);
 }
 
@@ -90,7 +103,8 @@ void make_public(const PublicText& filter, ClusterState& state) {
   for (auto& [id, device] : state.devices) {
     for (auto& [node, seen] : device.seen) make_public(filter, seen.detail);
   }
-  std::erase_if(state.attributes, [](const auto& item) { return is_secret(item.first.name); });
+  std::erase_if(state.attributes,
+                [](const auto& item) { return is_secret(item.first.name) && !is_script_attribute(item.first.name); });
   for (auto& [key, attribute] : state.attributes) {
     for (std::optional<std::string>* value : {&attribute.newest.value, &attribute.in_force}) {
       if (value->has_value()) *value = filter.attribute(key.name, value->value_or(""));

@@ -1,14 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 # daemon/execd: runs agents and units.
 
-foreach(folder common runs readiness sbd watches rollout machine)
+foreach(folder common runs readiness sbd watches rollout scripts machine)
   add_subdirectory(${folder})
 endforeach()
 
 # A library, so that its parts can be tested; only programs and tests may use it.
 duet_library(execd LAYER 10
   SOURCES late_exit.cpp machine_service.cpp service.cpp
-  DEPENDS execd_machine execd_rollout execd_sbd)
+  DEPENDS execd_machine execd_rollout execd_sbd execd_scripts)
 
 duet_program(duet-execd DESTINATION sbin SOURCES main.cpp DEPENDS execd log loop service)
 

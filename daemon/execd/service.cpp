@@ -200,6 +200,7 @@ void Service::disconnected(const std::string& why) {
   readiness_->clear();
   hangs_->clear();
   gate_->clear();
+  scripts_.trackers.set({});
   sbd_calls_->end_all();
   transient_->end_all();
   reloads_->end_all();
@@ -211,6 +212,12 @@ void Service::reply(const ExecReply& message) {
   if (const auto* ended = std::get_if<RunEnded>(&message)) keys_.agent_ended(*ended);
   // What ends while nobody is connected is kept where it must be, and told in the next welcome.
   if (client_ && greeted_) server_->send(*client_, encode(message));
+}
+
+void Service::report_scripts() {
+  ScriptReport report{scripts_.trackers.verdicts()};
+  report.attributes.insert_range(scripts_.notifier.failures());
+  if (!report.attributes.empty()) reply(report);
 }
 
 void Service::take(const ExecHello& hello) {
@@ -241,6 +248,7 @@ void Service::take(const ExecHello& hello) {
   greeted_ = true;
   reply(welcome);
   if (fitness_->fitness().without_services() != Fitness{}) reply(fitness_->fitness());
+  report_scripts();
 }
 
 void Service::take(const RunAgent& order) {

@@ -20,6 +20,8 @@
 #include "daemon/execd/runs/transient.hpp"
 #include "daemon/execd/sbd/sbd_calls.hpp"
 #include "daemon/execd/sbd/sbd_reliance.hpp"
+#include "daemon/execd/scripts/notifier.hpp"
+#include "daemon/execd/scripts/trackers.hpp"
 #include "daemon/execd/watches/address_survey.hpp"
 #include "daemon/execd/watches/hang_watch.hpp"
 #include "daemon/execd/watches/tickler.hpp"
@@ -56,6 +58,7 @@ class Service {
   void take_frame(const Bytes& frame);
   void disconnected(const std::string& why);
   void reply(const ExecReply& reply);
+  void report_scripts();
 
   void take(const ExecHello& hello);
   void take(const RunAgent& order);
@@ -71,6 +74,8 @@ class Service {
   void take(const GateUnits& order);
   void take(const AskForAddresses& order);
   void take(const AnnounceAddresses& order);
+  void take(const RunTrackers& order) { scripts_.trackers.set(order); }
+  void take(const NotifyStates& order) { scripts_.notifier.take(order); }
   void take(const QueryMetadata& order);
   void take(const DeriveNoticeKey& order);
 
@@ -98,6 +103,11 @@ class Service {
   std::unique_ptr<TransientRuns> transient_;
   std::unique_ptr<Reloads> reloads_;
   DescriptorWait waiting_{loop_, [this](const RunAgent& order) { run(order); }};
+  struct Scripts {
+    Trackers trackers;
+    Notifier notifier;
+  } scripts_{{loop_, check_program, [this] { report_scripts(); }},
+             {loop_, settings_, notify_program, [this] { report_scripts(); }}};
   std::unique_ptr<ipc::Server> server_;
   std::optional<uid_t> client_user_;
   std::optional<ipc::ConnectionId> client_;

@@ -45,6 +45,9 @@ For each running resource with a *check-url* (*duet-options*(7)), one *duet-serv
 duet-check. For a *check-script*, it runs the listed program as root instead. When a check keeps failing, the resource's
 monitor fails.
 
+*duet-service-check* also runs each tracker, and *duet-notify* starts the notify scripts (*duet-resource*(8)). A notify
+script writes to the journal of duet-execd, and outlasts its restart.
+
 If corosync ends while duetd runs, duet-execd starts it again after 12 seconds.
 
 # FAULTS OF THE NODE
@@ -183,7 +186,13 @@ _/usr/libexec/duet/duet-address-check_
 	Looks for other machines that have a floating address.
 
 _/usr/libexec/duet/duet-service-check_
-	The client of service checks.
+	The client of service checks and trackers.
+
+_/usr/libexec/duet/duet-notify_
+	Starts notify scripts, and records their failures.
+
+_/run/duet/notify_
+	The last state and failure of each resource that has notify scripts.
 
 _/run/duet/execd.sock_
 	Socket for duetd. Owner root, group duet, mode 0660.

@@ -88,6 +88,27 @@ examples, add *--help* to a command.
 *duet resource relocate clear*
 	Cancel pending moves. The resources stay where they are.
 
+*duet resource track* _ID_ _NAME_ [url=_URL_ | process=_NAME_ | interface=_NAME_] [weight=_N_] [setting=value]...
+	Test something on both nodes, and place the primitive or group by the verdict, as keepalived does. Without *url*,
+	*process* or *interface*, the program of the line "track _NAME_ [user=_USER_[:_GROUP_]] _PROGRAM_ [_ARGUMENT_...]"
+	in each node's _/etc/duet/readiness.conf_ must exit with 0.
+
+	Without a *weight*, the resource must not run on a node where the tracker fails. A positive weight adds to the
+	node's score while it passes, and a negative one subtracts while it fails. *reverse=true* turns the effect round.
+
+	The other settings are *interval* (1s), *timeout* (the interval), *fall* and *rise* (1), *init-fail* (false), and
+	the *status* and *text* that must be answered. A tracker that would stop a running resource needs *--force*.
+
+*duet resource untrack* _ID_ _NAME_...
+	Remove trackers.
+
+*duet resource notify* _ID_ [master|backup|fault|stop|any=_NAME_]... [instance|group=_TEXT_] | _ID_ none
+	Start a script on a node when it becomes MASTER, BACKUP or FAULT for the primitive or group, or when the cluster
+	stops there. Each _NAME_ is that of a line "notify _NAME_ [user=_USER_[:_GROUP_]] _PROGRAM_ [_ARGUMENT_...]" in
+	_/etc/duet/readiness.conf_. The script of *any* runs at each change, with keepalived's four arguments: INSTANCE or
+	GROUP, _TEXT_, the state and the priority. Nothing waits for a script, and its failure makes the health WARNING.
+	The command replaces the earlier one, and *none* removes it.
+
 *duet resource utilization* [_ID_ [name=value]...]
 	Show or set the capacity that resources need, as integers. Does not affect placement.
 

@@ -2,5 +2,5 @@
 # platform/listed: root's lists on this node: readiness.conf, the consent to roll-outs, and the files that they cover.
 # Also the files that keepalived.conf names.
 duet_library(listed LAYER 4
-  SOURCES consent.cpp keepalived_files.cpp list.cpp survey.cpp
+  SOURCES consent.cpp keepalived_files.cpp list.cpp script.cpp survey.cpp
   DEPENDS base keepalived loop model process)

@@ -71,12 +71,30 @@ std::optional<EntryWords> words_of_entry(std::string_view line) {
   return quote == '\0' ? std::optional{EntryWords{words, needs_shell}} : std::nullopt;
 }
 
+constexpr std::string_view list_name_form = "a name has up to 64 letters, digits, dots, dashes and underscores";
+
+/// For a line that begins with `track` or `notify`.
+std::string_view add_script(const EntryWords& entry, ReadinessList& list) {
+  const std::vector<std::string>& words = entry.words;
+  const bool has_user = words.size() > 2 && words[2].starts_with("user=");
+  const std::ptrdiff_t program = has_user ? 3 : 2;
+  if (std::ssize(words) <= program) return "it is not 'track|notify NAME [user=USER[:GROUP]] PROGRAM [ARGUMENT...]'";
+  if (!is_list_name(words[1])) return list_name_form;
+  const ListedScript script{{words.begin() + program, words.end()}, has_user ? words[2].substr(5) : ""};
+  if (has_user && (script.user.empty() || script.user.starts_with(':') || script.user.ends_with(':')))
+    return "the user must be given as user=USER or user=USER:GROUP";
+  if (!script.command.front().starts_with('/')) return "the path must be absolute";
+  if (entry.needs_shell) return "a script runs without a shell; write /bin/sh -c '...', or quote a mere argument so";
+  return list.scripts.try_emplace(words[0] + ':' + words[1], script).second ? "" : "an earlier line has that name";
+}
+
 /// What is wrong with the entry; empty if it was added.
 std::string_view add_entry(const EntryWords& entry, ReadinessList& list) {
   const std::vector<std::string>& words = entry.words;
+  if (words[0] == "track" || words[0] == "notify") return add_script(entry, list);
   if (words.size() < 3 || (words[0] != "test" && words[0] != "file" && words[0] != "reload"))
-    return "it is neither 'test|reload NAME PROGRAM [ARGUMENT...]' nor 'file NAME PATH [replaceable]'";
-  if (!is_list_name(words[1])) return "a name has up to 64 letters, digits, dots, dashes and underscores";
+    return "it is neither 'test|reload|track|notify NAME PROGRAM [ARGUMENT...]' nor 'file NAME PATH [replaceable]'";
+  if (!is_list_name(words[1])) return list_name_form;
   if (!words[2].starts_with('/')) return "the path must be absolute";
   if (words[0] == "file" && words.size() > 3) {
     if (words.size() > 4 || words[3] != "replaceable")

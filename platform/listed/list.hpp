@@ -18,12 +18,20 @@ namespace duet {
 
 inline constexpr std::size_t listed_file_max = 16UL * 1024 * 1024;
 
+/// A line `track` or `notify`.
+struct ListedScript {
+  std::vector<std::string> command;  ///< the program's absolute path, and its arguments
+  std::string user = {};             ///< USER or USER:GROUP; empty: root
+  friend bool operator==(const ListedScript&, const ListedScript&) = default;
+};
+
 struct ReadinessList {
   std::map<std::string, std::vector<std::string>> tests;    ///< the program's absolute path, and its arguments
   std::map<std::string, std::string> files;                 ///< absolute paths
   std::set<std::string> replaceable;                        ///< the files that a roll-out may replace
   std::map<std::string, std::vector<std::string>> reloads;  ///< by file; replaces the reload of the unit
   FilePlaces places = {};                                   ///< only from read_list_and_places()
+  std::map<std::string, ListedScript> scripts = {};         ///< by the first two words of the line: "track:uplink"
 };
 
 /// Pure. Error: invalid_config, with the number of the line.

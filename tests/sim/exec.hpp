@@ -100,6 +100,8 @@ class SimExec {
   void handle(const GateUnits& /*no simulated unit starts at boot*/) {}
   void handle(const AskForAddresses& ask);
   void handle(const AnnounceAddresses& /*no simulated neighbour remembers an address*/) {}
+  void handle(const RunTrackers& /*no simulated resource has a tracker*/) {}
+  void handle(const NotifyStates& /*no simulated resource has a notify script*/) {}
   void handle(const ExecHello& hello);
 
   void begin(std::uint64_t number);

@@ -5,10 +5,14 @@
 #include <algorithm>
 
 #include "cli/forecast/outlook.hpp"
+#include "cli/words/lookup.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/health/serving.hpp"
 #include "core/message/request_traits.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/config/scripts.hpp"
 #include "core/model/config/ties.hpp"
 #include "core/model/options/service_check.hpp"
 
@@ -99,6 +103,47 @@ Objection objection_to_check(Shell& shell, const ClusterView& view, const Cluste
            .subject = id}};
 }
 
+/// A tracker of a resource that runs, and whose verdict may now bar a node.
+bool is_new_to_service(const ClusterView& view, const ClusterConfig& after, const std::vector<Tracker>& before,
+                       const Tracker& tracker) {
+  const auto is_same = [&](const Tracker& old) {
+    return old.attribute() == tracker.attribute() && old.test == tracker.test && old.reverse == tracker.reverse &&
+           (old.weight == 0 || tracker.weight != 0);
+  };
+  const std::vector<ObjectId> members = primitives_of(after, outermost(after, tracker.owner));
+  return !tracker.is_implied() && std::ranges::none_of(before, is_same) && !active_nodes(view, members).empty() &&
+         !is_meant_to_stop(after, members.front()) && !awaits_the_change(view.effective, after, members.front());
+}
+
+void try_tracker(Shell& shell, ClusterView view, const ClusterConfig& after, const Tracker& tracker, Objections& out) {
+  const std::string subject = formatted("the tracker {} of {}", tracker.name, tracker.owner);
+  std::vector<std::string> adverse;
+  std::string reason = "it is reversed";
+  for (const NodeId node : view.state.joined()) {
+    const std::string name = view.effective.node_name(node);
+    const CheckFact fact = try_on_node(shell, name, {{tracker.test}}).front();
+    const std::string complaint = escape_line(fact.complaint, 300);
+    if (!fact.tried) {
+      out.push_back({Check::service,
+                     Weight::doubt,
+                     {.what = formatted("{} could not be tried on {}: {}", subject, name, complaint)}});
+    } else if (complaint.empty() == tracker.reverse) {
+      adverse.push_back(name);
+      if (!complaint.empty()) reason = complaint;
+    }
+  }
+  if (adverse.empty()) return;
+  view.effective = after;
+  const bool stops = tracker.weight == 0 && adverse.size() == view.state.joined().size() &&
+                     command_to_manage(view, primitives_of(after, tracker.owner).front()).empty();
+  out.push_back({Check::service,
+                 stops ? Weight::outage : Weight::doubt,
+                 {.what = formatted("{} {} on {}{}: {}", subject, tracker.reverse ? "passes" : "fails",
+                                    join(adverse, " and "), stops ? ", so the resource would stop" : "", reason),
+                  .fix = "correct the tracker",
+                  .subject = tracker.owner}});
+}
+
 }  // namespace
 
 Objections try_changed_checks(Shell& shell, const Invocation& call, const ClusterView& view,
@@ -116,6 +161,10 @@ Objections try_changed_checks(Shell& shell, const Invocation& call, const Cluste
       if (facts[index].tried && facts[index].complaint.empty()) continue;
       objections.push_back(objection_to_check(shell, view, after, node, checks[index], facts[index]));
     }
+  }
+  const std::vector<Tracker> before = trackers_of(view.effective);
+  for (const Tracker& tracker : trackers_of(after)) {
+    if (is_new_to_service(view, after, before, tracker)) try_tracker(shell, view, after, tracker, objections);
   }
   return objections;
 }

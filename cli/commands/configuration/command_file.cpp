@@ -32,6 +32,7 @@ namespace {
 constexpr std::string_view declaring_commands =
     "resource create;resource update;resource meta;resource op add;resource op delete;resource group add;"
     "resource clone;resource promotable;resource master;resource defaults;resource op defaults;resource utilization;"
+    "resource track;resource notify;"
     "resource enable;resource disable;resource manage;resource unmanage;resource ban;resource move-with-constraint;"
     "stonith create;stonith update;stonith meta;stonith enable;stonith disable;stonith level add;"
     "constraint location;constraint location add;constraint order;constraint colocation add;constraint colocation set;"

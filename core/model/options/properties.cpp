@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The cluster properties that have an effect. Others of the field are refused rather than kept without effect.
+#include "core/model/config/scripts.hpp"
 #include "core/model/options/options.hpp"
 
 namespace duet {
@@ -29,6 +30,7 @@ const std::vector<PropertyInfo>& known_properties() {
        "Start nothing while corosync's messages are not encrypted and authenticated"},
       {retry_name, "", "boolean", "true",
        "false: no failed start is retried, whatever the resource's own retry-failed-starts says"},
+      {run_notify_scripts_name, "", "boolean", "true", "false: each node notes its state, but starts no notify script"},
       {"start-failure-is-fatal", "", "boolean", "true", "A failed start immediately bans the resource from that node"},
       {"startup-fence-wait", "", "duration", "2min",
        "How long a quorate node waits after startup for its peer to appear before fencing it"},

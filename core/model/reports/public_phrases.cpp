@@ -75,6 +75,13 @@ constexpr auto phrases = std::to_array<std::string_view>({
     "{connection refused|the expected text is missing|the script's output lacks the check-text}",
     "the script {exited with code|was killed by signal} {n}",
     "duet-service-check {has exited|reports nothing}",
+    // Trackers and notify scripts.
+    "the tracker {name} of {name} {passes|fails|cannot run} on {name}",
+    "the tracker {name} of {name} has no verdict on {name} yet",
+    "{and is reversed|it begins as failed|no process has that name|no notify script can be started}",
+    "no interface is in the network of {address}",
+    "the notify script {name} for {MASTER|BACKUP|FAULT|STOP} failed",
+    "/etc/duet/readiness.conf has no line '{track|notify} {name} PROGRAM'",
     // libcurl, for checks and webhooks.
     "Failed to connect to {word} port {n} after {n} ms",
     "{Couldn't|Could not} {connect to server|resolve host|resolve proxy}",
@@ -199,8 +206,9 @@ constexpr std::string_view command_words =
     "maintenance manage master meta monitor move move-with-constraint ne node not_defined op options or order others "
     "prefers promotable promote promoted property quorum reboot recipient refresh reload relocate remove rename "
     "rename-cib replace reprobe reset resource restart restore rm rollback rollout rule run safe-disable sbd set "
-    "setoptions setup standby start started stonith stop tag take-over test then unblock unclone ungroup unmaintenance "
-    "unmanage unmove unpromoted unset unstandby update utilization with duet";
+    "setoptions setup standby start started stonith stop tag take-over test then track unblock unclone ungroup "
+    "unmaintenance "
+    "unmanage unmove unpromoted unset unstandby untrack update utilization with duet";
 
 }  // namespace
 

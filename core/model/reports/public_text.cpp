@@ -14,6 +14,7 @@
 #include "core/model/options/options.hpp"
 #include "core/model/options/service_check.hpp"
 #include "core/model/state/readiness.hpp"
+#include "core/model/state/script_state.hpp"
 
 namespace duet {
 
@@ -181,6 +182,10 @@ PublicText::PublicText(const ClusterConfig& config) : names_{config.name} {
       for (const std::string& name : listed_names(primitive.meta.at(option))) names_.insert(name);
     }
   }
+  for (const Tracker& tracker : trackers_of(config)) names_.insert(tracker.name);
+  for (const NotifyLine& line : notify_lines(config)) {
+    for (const auto& [state, name] : line.scripts) names_.insert(name);
+  }
   for (const LocationRule& rule : config.rules) {
     rule_attributes_.insert(rule.score_attribute);
     if (const auto parsed = parse_rule(rule.expression)) add_rule_attributes(*parsed, rule_attributes_);
@@ -200,6 +205,12 @@ bool PublicText::is_trivial(std::string_view value) const {
 }
 
 std::string PublicText::attribute(std::string_view name, std::string_view value) const {
+  if (name.starts_with(notify_failure_name(""))) return sentence(value, hidden_from_readers);
+  if (is_script_attribute(name)) {
+    const TrackerVerdict verdict = TrackerVerdict::read(value);
+    const auto shown = [this](const std::string& text) { return sentence(text, hidden_from_readers); };
+    return TrackerVerdict{verdict.kind, shown(verdict.why), shown(verdict.obstacle)}.text();
+  }
   const bool is_public = rule_attributes_.contains(name) || is_public_setting(name, value) || is_trivial(value);
   return std::string{is_public ? value : hidden_text};
 }

@@ -11,6 +11,7 @@
 #include "core/model/config/dlm.hpp"
 #include "core/model/config/group_order.hpp"
 #include "core/model/config/known_agents.hpp"
+#include "core/model/config/scripts.hpp"
 #include "core/model/config/stateless.hpp"
 #include "core/model/config/ties.hpp"
 #include "core/model/options/maintenance.hpp"
@@ -74,6 +75,14 @@ std::string later_storage(const ClusterConfig& config, const ObjectId& id) {
     if (names.size() + later.size() < examined_value_length) names += later + ',';
   }
   return names;
+}
+
+/// The scripts of a group count for its first member.
+void add_needed_scripts(const ClusterConfig& config, const Primitive& primitive, ReadinessSubject& subject) {
+  std::vector<std::string> needed = needed_scripts(primitive.meta);
+  const Group* group = config.group_of(primitive.id);
+  if (group != nullptr && group->members.front() == primitive.id) needed.append_range(needed_scripts(group->meta));
+  for (const std::string& line : needed) subject.settings[std::string{needed_script_prefix} + line] = "";
 }
 
 bool host_covers(std::string_view wide, std::string_view host) {
@@ -149,6 +158,7 @@ std::vector<ReadinessSubject> readiness_subjects(const ClusterConfig& config, co
   for (const Primitive& primitive : config.primitives) {
     if (resource_options(config, cluster, primitive, config.group_of(primitive.id)).stopped) continue;
     ReadinessSubject& subject = subjects.emplace_back(configured_subject(config, primitive));
+    add_needed_scripts(config, primitive, subject);
     const ResourceOnNode* on = state.find(primitive.id, node);
     subject.active = on != nullptr && on->may_run;
     // For the trial of a roll-out, which needs the check also while nothing monitors the resource.

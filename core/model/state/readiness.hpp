@@ -23,6 +23,9 @@ inline constexpr const char* readiness_list_path = "/etc/duet/readiness.conf";
 /// second lists the file systems and volume groups that are stopped before it, and so absent when it starts.
 inline constexpr const char* stateless_service_setting = "stateless-service";
 inline constexpr const char* later_storage_setting = "later-storage";
+/// Begins the name of a setting without a value, one for each line of readiness.conf that a tracker or a notify script
+/// needs: "needs-script:track:uplink".
+inline constexpr std::string_view needed_script_prefix = "needs-script:";
 
 /// The names in a value of ready-test or ready-files.
 [[nodiscard]] std::vector<std::string> listed_names(std::string_view value);

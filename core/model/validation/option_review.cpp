@@ -10,6 +10,7 @@
 #include "core/base/format.hpp"
 #include "core/model/config/clone.hpp"
 #include "core/model/config/group_order.hpp"
+#include "core/model/config/scripts.hpp"
 #include "core/model/config/stateless.hpp"
 #include "core/model/config/temporary_stop.hpp"
 #include "core/model/options/meta_options.hpp"
@@ -176,10 +177,20 @@ class OptionReview {
     if (!why.empty()) no_effect(owner, name, why);
   }
 
+  void script_line(std::string_view owner, const std::string& name, std::string_view value) {
+    if (const auto fault = script_meta_fault(name, value)) {
+      unreadable(owner, name, value, fault->fix.empty() ? fault->what : formatted("{}; {}", fault->what, fault->fix));
+    } else if (config_.primitive(owner) == nullptr && config_.group(owner) == nullptr) {
+      no_effect(owner, name, "it is not inherited; set it on the resource itself");
+    }
+  }
+
   void resource_meta(std::string_view owner, const Attributes& meta) {
     for (const auto& [name, value] : meta) {
       const MetaOption* option = meta_option(name);
-      if (option == nullptr) {
+      if (is_script_meta(name)) {
+        script_line(owner, name, value);
+      } else if (option == nullptr) {
         if (name != temporary_stop_name) unknown_meta(owner, name);
       } else if (option->scope == MetaScope::clone) {
         clone_option(owner, name);

@@ -14,6 +14,7 @@ std::vector<Finding> validate(const ClusterConfig& config) {
   validation::check_clones(config, findings);
   validation::check_dlm(config, findings);
   validation::check_stateless(config, findings);
+  validation::check_scripts(config, findings);
   validation::check_alerts(config, findings);
   std::stable_partition(findings.begin(), findings.end(), [](const Finding& finding) { return finding.is_error(); });
   return findings;

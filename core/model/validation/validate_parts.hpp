@@ -31,6 +31,8 @@ void check_clones(const ClusterConfig& config, Findings& out);
 void check_dlm(const ClusterConfig& config, Findings& out);
 // stateless.cpp: services that start without fencing.
 void check_stateless(const ClusterConfig& config, Findings& out);
+// scripts.cpp: trackers and notify scripts.
+void check_scripts(const ClusterConfig& config, Findings& out);
 // alerts.cpp: alerts and their recipients.
 void check_alerts(const ClusterConfig& config, Findings& out);
 // validate_graph.cpp: cycles of orders and colocations, constraints that contradict each other.

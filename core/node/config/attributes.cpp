@@ -12,6 +12,7 @@
 #include "core/model/config/ties.hpp"
 #include "core/model/options/node_health.hpp"
 #include "core/model/state/node_attributes.hpp"
+#include "core/model/state/script_state.hpp"
 
 namespace duet::node {
 
@@ -68,6 +69,27 @@ void AttributeStore::ask(ClientId client, const WriteAttribute& request) {
   if (ends_with_boot(key.kind) || (!changes && !is_known)) return answer(client, new_reply());
   const Instant peer_deadline = changes ? now() + limits::attribute_copy_wait : now();
   callers_.push_back({client, key, registers_.at(key).write.stamp, peer_deadline});
+}
+
+void AttributeStore::set_own(const std::string& name, const std::string& value) {
+  if (own_value(name) == value) return;
+  const WriteAttribute request{{AttributeKind::transient, self(), name},
+                               value.empty() ? std::nullopt : std::optional{value}};
+  if (!refusal(request)) write_anew(request, boot_of(self()));
+}
+
+std::string AttributeStore::own_value(const std::string& name) const {
+  const auto known = registers_.find({AttributeKind::transient, self(), name});
+  const bool is_known = known != registers_.end() && known->second.write.boot == boot_of(self());
+  return is_known ? known->second.write.value.value_or("") : "";
+}
+
+std::vector<std::string> AttributeStore::own_names() const {
+  std::vector<std::string> names;
+  for (const auto& [key, known] : registers_) {
+    if (key.kind == AttributeKind::transient && key.node == self()) names.push_back(key.name);
+  }
+  return names;
 }
 
 void AttributeStore::write_anew(const WriteAttribute& request, const BootId& boot) {
@@ -145,9 +167,14 @@ void AttributeStore::record_as_cause(const AttributeWrite& write) {
     if (std::ranges::none_of(resource.on, [](const auto& place) { return place.second.pending.has_value(); }))
       readers.push_back(id);
   }
+  std::string text = escape_line(key.name, 80) + " is now " + escape_line(write.value.value_or("unset"), 80);
+  for (const Tracker& tracker : is_script_attribute(key.name) ? trackers_of(config) : std::vector<Tracker>{}) {
+    if (tracker.is_implied() || tracker.attribute() != key.name || !write.value) continue;
+    readers.push_back(tracker.owner);
+    text = verdict_sentence(tracker, TrackerVerdict::read(*write.value), name_of(key.node));
+  }
   const bool concerns_all = key.name.starts_with(health_prefix) && has_health_strategy(config);
   if (readers.empty() && !concerns_all) return;
-  const std::string text = escape_line(key.name, 80) + " is now " + escape_line(write.value.value_or("unset"), 80);
   events_.record_trigger({.kind = EventKind::node, .node = key.node},
                          {EventAction::check, EventResult::requested, text},
                          concerns_all ? std::nullopt : std::optional{related_primitives(config, readers)});

@@ -19,6 +19,10 @@ class AttributeStore : public Component {
 
   void load(const StoreImage& stored);
   void ask(ClientId client, const WriteAttribute& request);
+  /// For this node's own transient attributes, which duetd itself writes. An empty value is a deleted one.
+  void set_own(const std::string& name, const std::string& value);
+  [[nodiscard]] std::string own_value(const std::string& name) const;
+  [[nodiscard]] std::vector<std::string> own_names() const;
   void apply(StateWriter& writer, const AttributeWrite& write);
   void apply(StateWriter& writer, NodeId sender, const AttributeStored& stored);
   void apply(StateWriter& writer, const AttributeSettled& settled);

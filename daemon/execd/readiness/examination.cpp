@@ -24,6 +24,7 @@
 #include "daemon/execd/readiness/unit_needs.hpp"
 #include "daemon/execd/readiness/volume_group.hpp"
 #include "platform/listed/list.hpp"
+#include "platform/listed/script.hpp"
 #include "platform/process/gate_marks.hpp"
 #include "platform/process/read_file.hpp"
 
@@ -86,6 +87,7 @@ class Examiner {
         listed_test(name) ? fault(subject, tested.text) : doubt(subject, tested.text);
       }
       digest_listed_files(subject);
+      examine_scripts(subject);
     }
     report_unfinished_rollout();
     return std::move(found_);
@@ -384,6 +386,15 @@ class Examiner {
     for (const std::string& name : listed_names(value_in(subject.settings, ready_test_name)))
       verdicts.push_back(run_listed_test(subject, name));
     return verdicts;
+  }
+
+  /// The resource can start without them, so these are doubts.
+  void examine_scripts(const ReadinessSubject& subject) {
+    for (const auto& [name, value] : subject.settings) {
+      if (!name.starts_with(needed_script_prefix)) continue;
+      const auto script = listed_script(list(), name.substr(needed_script_prefix.size())).and_then(prepare_script);
+      if (!script) doubt(subject, script.error().what);
+    }
   }
 
   void digest_listed_files(const ReadinessSubject& subject) {

@@ -3,6 +3,7 @@
 #include "daemon/execd/watches/check_attempts.hpp"
 
 #include "core/base/duration_text.hpp"
+#include "core/model/config/scripts.hpp"
 #include "daemon/execd/watches/checker.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/process/run.hpp"
@@ -12,10 +13,12 @@ namespace duet::execd {
 Result<void> attempt_check(Attributes settings, Duration length, Duration limit) {
   settings["check-interval"] = "100ms";
   settings["check-start-period"] = "0s";
-  const auto command = check_command(check_program, settings);
+  const CheckJob job = (is_tracker_test(settings) ? tracker_job : check_job)(check_program, settings);
+  if (!job.check) return fail(Errc::not_found, job.check.error().what);
+  const auto command = job.command();
   if (!command) return fail(Errc::not_found, command.error().what);
   const Instant began = boot_now();
-  CheckTally tally{parse_check(settings).value(), began};
+  CheckTally tally{*job.check, began};
   bool has_passed = false;
   const auto is_decided = [&](std::string& unread) {
     while (const auto report = take_check_report(unread)) {
@@ -25,8 +28,8 @@ Result<void> attempt_check(Attributes settings, Duration length, Duration limit)
     }
     return false;
   };
-  const auto ran = run_to_end(
-      {.command = *command, .environment = check_environment(settings), .limit = limit, .has_enough = is_decided});
+  const auto ran =
+      run_to_end({.command = *command, .environment = job.environment, .limit = limit, .has_enough = is_decided});
   if (!ran) return fail(Errc::not_found, ran.error().what);
   if (has_passed) return {};
   if (!tally.obstacle().empty()) return fail(Errc::not_found, tally.obstacle());

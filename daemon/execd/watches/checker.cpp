@@ -9,11 +9,12 @@
 #include <csignal>
 #include <cstring>
 
+#include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/model/state/readiness.hpp"
 #include "platform/clock/clock.hpp"
-#include "platform/listed/list.hpp"
+#include "platform/listed/script.hpp"
 
 namespace duet::execd {
 
@@ -21,21 +22,56 @@ namespace {
 
 constexpr Duration checker_pause = 1s;
 constexpr Duration checker_slack = 3s;  ///< for loading libcurl on a busy machine
+constexpr Duration reap_pause = 100ms;
+
+Result<std::vector<std::string>> test_command(const std::string& program, const std::string& name) {
+  const auto list = read_readiness_list(readiness_list_path);
+  if (!list && list.error().code != Errc::not_found) return std::unexpected{list.error()};
+  if (!list || !list->tests.contains(name))
+    return fail(Errc::not_found, formatted("{} has no line 'test {} PROGRAM'", readiness_list_path, name));
+  std::vector<std::string> command{program, "--"};
+  command.append_range(list->tests.at(name));
+  return command;
+}
+
+Result<std::vector<std::string>> track_command(const std::string& program, const std::string& name) {
+  const auto script = DUET_TRY(listed_script(read_readiness_list(readiness_list_path), "track:" + name));
+  std::vector<std::string> command{program, "--user=" + (script.user.empty() ? "root" : script.user), "--"};
+  command.append_range(script.command);
+  return command;
+}
 
 }  // namespace
 
-Result<std::vector<std::string>> check_command(const std::string& program, const Attributes& settings) {
-  const auto check = DUET_TRY(parse_check(settings));
-  std::vector<std::string> command{program};
-  if (!check.is_script()) return command;
-  const auto list = read_readiness_list(readiness_list_path);
-  if (!list && list.error().code != Errc::not_found) return std::unexpected{list.error()};
-  if (!list || !list->tests.contains(check.script))
-    return fail(Errc::not_found, formatted("{} has no line 'test {} PROGRAM'", readiness_list_path, check.script));
-  const std::vector<std::string>& script = list->tests.at(check.script);
-  command.emplace_back("--");
-  command.append_range(script);
-  return command;
+CheckJob check_job(const std::string& program, const Attributes& settings) {
+  CheckJob job{parse_check(settings), check_environment(settings), [program] { return std::vector{program}; }};
+  if (job.check && job.check->is_script()) job.command = std::bind_front(test_command, program, job.check->script);
+  return job;
+}
+
+CheckJob tracker_job(const std::string& program, const Attributes& test) {
+  for (const std::string kind : {"process", "interface"}) {
+    if (!test.contains(kind)) continue;
+    const std::string interval = test.contains("check-interval") ? test.at("check-interval") : "1s";
+    ServiceCheck check;
+    check.script = test.at(kind);
+    check.failures = 1;
+    check.interval = check.timeout = parse_duration(interval).value_or(1s);
+    return {check, {}, [command = std::vector{program, "--" + kind, test.at(kind), interval}] { return command; }};
+  }
+  CheckJob job = check_job(program, check_settings(test));
+  if (job.check && job.check->is_script()) job.command = std::bind_front(track_command, program, job.check->script);
+  return job;
+}
+
+void Reaper::add(UniqueFd process) {
+  killed_.push_back(std::move(process));
+  collect();
+}
+
+void Reaper::collect() {
+  std::erase_if(killed_, [](const UniqueFd& process) { return reap(process).has_value(); });
+  if (!killed_.empty()) timer_.arm_in(reap_pause);
 }
 
 void CheckTally::take(const CheckReport& report) {
@@ -59,28 +95,26 @@ void CheckTally::take(const CheckReport& report) {
   }
 }
 
-Checker::Checker(Loop& loop, std::string program, const Attributes& settings, Hooks hooks)
+Checker::Checker(Loop& loop, CheckJob job, Hooks hooks)
     : loop_{loop},
       hooks_{std::move(hooks)},
-      program_{std::move(program)},
-      settings_{settings},
-      check_{parse_check(settings)},
-      tally_{check_.value_or(ServiceCheck{}), boot_now()},
+      job_{std::move(job)},
+      tally_{job_.check.value_or(ServiceCheck{}), boot_now()},
       begin_{loop, [this] { begin_process(); }},
       silence_{loop, [this] { notice_silence(); }} {
   begin_.arm_in(Duration{0});
 }
 
 void Checker::begin_process() {
-  if (!check_) return take({CheckVerdict::impossible, {}, {}, check_.error().what});
-  auto command = check_command(program_, settings_);
+  if (!job_.check) return take({CheckVerdict::impossible, {}, {}, job_.check.error().what});
+  auto command = job_.command();
   if (!command) return retry_later(command.error().what);
   command_ = std::move(*command);
   std::array<int, 2> ends{};
   if (pipe2(ends.data(), O_CLOEXEC | O_NONBLOCK) != 0) return retry_later(std::strerror(errno));
   output_ = UniqueFd{ends[0]};
   const UniqueFd input{ends[1]};
-  auto child = spawn({command_.front(), command_, check_environment(settings_), {{1, input.get()}, {2, input.get()}}});
+  auto child = spawn({command_.front(), command_, job_.environment, {{1, input.get()}, {2, input.get()}}});
   if (!child) return retry_later(child.error().what);
   process_ = std::move(child->pidfd);
   auto watch = loop_.watch(output_.get(), POLLIN, [this](short) { read_reports(); });
@@ -109,7 +143,7 @@ void Checker::read_reports() {
     expect_report();
     take(*report);
   }
-  if (!check_->is_script() || check_command(program_, settings_) == command_) return;
+  if (job_.command() == command_) return;
   end_process();  // the list has changed
   begin_.arm_in(Duration{0});
 }
@@ -117,6 +151,7 @@ void Checker::read_reports() {
 void Checker::take(const CheckReport& report) {
   const CheckTally before = tally_;
   tally_.take(report);
+  hooks_.reported(report);
   // Report the warning before the verdict, so that duetd knows whether the check ever passed when the monitor fails.
   if (tally_.obstacle() != before.obstacle() || tally_.not_ready() != before.not_ready() ||
       tally_.has_passed() != before.has_passed() || tally_.is_mute() != before.is_mute() ||
@@ -127,7 +162,7 @@ void Checker::take(const CheckReport& report) {
 
 void Checker::expect_report() {
   overdue_ = false;
-  silence_.arm_in(check_->interval + check_->timeout);
+  silence_.arm_in(job_.check->interval + job_.check->timeout);
 }
 
 /// The timeout has two stages, because the whole machine may have been paused during the first.

@@ -11,9 +11,29 @@
 
 namespace duet::execd {
 
-/// The command line of duet-service-check. A script's name is looked up in the node's list. Errors: as parse_check()
-/// and read_readiness_list(); not_found if the list lacks the name.
-[[nodiscard]] Result<std::vector<std::string>> check_command(const std::string& program, const Attributes& settings);
+/// How duet-service-check is run.
+struct CheckJob {
+  Result<ServiceCheck> check;
+  std::vector<std::string> environment;
+  /// Looks a script's name up in the node's list. Errors: as read_readiness_list(); not_found if it lacks the name.
+  std::function<Result<std::vector<std::string>>()> command;
+};
+/// For the check of a resource, and for a Tracker::test.
+[[nodiscard]] CheckJob check_job(const std::string& program, const Attributes& settings);
+[[nodiscard]] CheckJob tracker_job(const std::string& program, const Attributes& test);
+
+/// Collects killed checkers.
+class Reaper {
+ public:
+  explicit Reaper(Loop& loop) : timer_{loop, [this] { collect(); }} {}
+  void add(UniqueFd process);
+
+ private:
+  void collect();
+
+  std::vector<UniqueFd> killed_;
+  Timer timer_;
+};
 
 /// Derives the state of a service from the reports of its check. Pure.
 class CheckTally {
@@ -50,12 +70,13 @@ class CheckTally {
 class Checker {
  public:
   struct Hooks {
-    std::function<void()> verdict_changed;
-    std::function<void()> warning_changed;
+    std::function<void()> verdict_changed = [] {};
+    std::function<void()> warning_changed = [] {};
     std::function<void(UniqueFd pidfd)> killed;  ///< the process is still to be reaped
+    std::function<void(const CheckReport&)> reported = [](const CheckReport&) {};
   };
   /// The check is started later, from the loop. The hooks must not destroy the object.
-  Checker(Loop& loop, std::string program, const Attributes& settings, Hooks hooks);
+  Checker(Loop& loop, CheckJob job, Hooks hooks);
   Checker(const Checker&) = delete;
   Checker& operator=(const Checker&) = delete;
   ~Checker() { end_process(); }
@@ -73,10 +94,8 @@ class Checker {
 
   Loop& loop_;
   Hooks hooks_;
-  std::string program_;
-  Attributes settings_;
+  CheckJob job_;
   std::vector<std::string> command_;  ///< of the running process
-  Result<ServiceCheck> check_;
   CheckTally tally_;
   UniqueFd process_;
   UniqueFd output_;

@@ -16,8 +16,6 @@ namespace duet::execd {
 
 namespace {
 
-constexpr Duration reap_pause = 100ms;
-
 bool may_interrupt_service(Action action) {
   return action != Action::monitor && action != Action::probe && action != Action::notify;
 }
@@ -25,7 +23,7 @@ bool may_interrupt_service(Action action) {
 }  // namespace
 
 ServiceChecks::ServiceChecks(Loop& loop, std::string program, Hooks hooks)
-    : loop_{loop}, program_{std::move(program)}, hooks_{std::move(hooks)}, reap_{loop, [this] { reap_killed(); }} {}
+    : loop_{loop}, program_{std::move(program)}, hooks_{std::move(hooks)} {}
 
 void ServiceChecks::set(const ObjectId& resource, const Attributes& settings, std::uint32_t unanswered_starts) {
   const auto known = wanted_.find(resource);
@@ -57,14 +55,10 @@ void ServiceChecks::begin_checker(const ObjectId& resource, std::uint32_t unansw
   if (const auto check = parse_check(settings); check && unanswered_starts > 0) {
     settings["check-start-period"] = format_duration(lengthened_start_period(check->start_period, unanswered_starts));
   }
-  checkers_.try_emplace(resource, loop_, program_, settings,
+  checkers_.try_emplace(resource, loop_, check_job(program_, settings),
                         Checker::Hooks{.verdict_changed = [this, resource] { take_verdict(resource); },
                                        .warning_changed = [this] { report_warnings(); },
-                                       .killed =
-                                           [this](UniqueFd process) {
-                                             killed_.push_back(std::move(process));
-                                             reap_killed();
-                                           }});
+                                       .killed = [this](UniqueFd process) { reaper_.add(std::move(process)); }});
 }
 
 void ServiceChecks::take_verdict(const ObjectId& resource) {
@@ -133,11 +127,6 @@ void ServiceChecks::operation_ended(const RunAgent& order, const OpOutcome& outc
 std::string ServiceChecks::objection(const RunAgent& order) const {
   const auto found = checkers_.find(order.resource);
   return order.action != Action::monitor || found == checkers_.end() ? "" : found->second.tally().failure();
-}
-
-void ServiceChecks::reap_killed() {
-  std::erase_if(killed_, [](const UniqueFd& process) { return reap(process).has_value(); });
-  if (!killed_.empty()) reap_.arm_in(reap_pause);
 }
 
 }  // namespace duet::execd

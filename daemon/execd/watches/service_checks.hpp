@@ -39,7 +39,6 @@ class ServiceChecks {
   void take_verdict(const ObjectId& resource);
   void report_warnings();
   void help_to_stop(const RunAgent& order);
-  void reap_killed();
 
   Loop& loop_;
   std::string program_;
@@ -50,8 +49,7 @@ class ServiceChecks {
   std::set<ObjectId> failed_;  ///< outlasts the watch, which ends before the stop begins
   std::map<ObjectId, Timer> kills_;
   Fitness reported_;
-  std::vector<UniqueFd> killed_;
-  Timer reap_;
+  Reaper reaper_{loop_};
   std::map<ObjectId, Checker> checkers_;  ///< declared last: a Checker's destructor uses the members above
 };
 

@@ -1,12 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 """The rows of the table in docs/from-keepalived.md that its example does not use.
-Groups, notify and tracking scripts, preemption and interfaces."""
+Groups, alerts, preemption, and service checks on a clone. test_scripts.py has trackers and notify scripts."""
 
 import time
-from pathlib import Path
 
 from harness.runner import expect, figure
-from lab.build import ROOT
 from lab.settings import BACKENDS
 
 FRONT = "10.77.0.101"
@@ -34,54 +32,39 @@ def _leave_server1(c):
     c.duet("server1", "resource clear front")
 
 
-def _install_notify_unit(c):
-    for node in c.nodes.values():
-        node.sh("mkdir -p /etc/keepalived; rm -f /run/notified")
-        node.write("/etc/keepalived/notify.sh",
-                   f"#!/bin/sh\necho $1 $(ip -o address show to {FRONT} | wc -l) >>/run/notified\nexit 1\n", 0o755)
-        node.write("/etc/systemd/system/vip-notify.service",
-                   Path(ROOT, "examples/from-keepalived/vip-notify.service").read_bytes())
-        node.sh("systemctl daemon-reload")
-
-
-def test_group_and_notify_scripts(c):
-    """virtual_ipaddress, vrrp_sync_group and virtual_routes move together. A failing notify script stops nothing."""
+def test_group(c):
+    """virtual_ipaddress, vrrp_sync_group and virtual_routes move together."""
     _create_front(c)
-    _install_notify_unit(c)
     c.duet("server1", "resource group add public front")
     for member in ("front6 ocf:duet:IPaddr2 ip=fd77::101 cidr_netmask=128 nic=eth0",
-                   "way ocf:heartbeat:Route destination=10.90.0.0/16 device=eth0", "notify systemd:vip-notify"):
+                   "way ocf:heartbeat:Route destination=10.90.0.0/16 device=eth0"):
         c.duet("server1", f"resource create {member} --group public --wait=30")
     c.duet("server1", "resource ban public server1 --wait=30")
-    c.wait_started("notify", "server4")
-    for name, calls in (("server1", "MASTER 1\nBACKUP 1"), ("server4", "MASTER 1")):
+    c.wait_started("way", "server4")
+    for name in c.nodes:
         network = c.sh(name, "ip -o address; ip route")
         for part in (f"{FRONT}/32", "eth0:web", "fd77::101/128", "10.90.0.0/16"):
             expect((part in network) == (name == "server4"), f"{part} on {name}: {network}")
-        expect(c.sh(name, "cat /run/notified") == calls, c.sh(name, "cat /run/notified"))
     expect(not c.failed_actions(), c.text_status("server1"))
 
 
 def test_fault_and_stop_are_told(c):
-    """notify_fault, notify_stop and smtp_alert: the unit stops, and an alert names the recipient and the event."""
-    def wait_told(calls, alert):
-        c.wait(lambda: c.sh("server1", "cut -d' ' -f1 /run/notified").split() == calls, 30, f"the calls {calls}", 0.3)
+    """smtp_alert: an alert names the recipient and the event."""
+    def wait_told(alert):
         c.wait(lambda: any(f"ops@example.org {alert}" in c.sh(name, "cat ~duet-alert/told", check=False)
                            for name in c.nodes), 30, f"the alert '{alert}'", 0.3)
 
     _create_front(c)
-    _install_notify_unit(c)
     for node in c.nodes.values():
         node.write("/usr/local/bin/tell", "#!/bin/sh\necho $CRM_alert_recipient $CRM_alert_node $CRM_alert_rsc "
                                           "$CRM_alert_task $CRM_alert_rc >>$HOME/told\n", 0o755)
-    for words in ("alert create id=tell path=/usr/local/bin/tell", "alert recipient add tell value=ops@example.org",
-                  "resource group add public front",
-                  "resource create notify systemd:vip-notify --group public --wait=30"):
+    for words in ("alert create id=tell path=/usr/local/bin/tell", "alert recipient add tell value=ops@example.org"):
         c.duet("server1", words)
     c.sh("server1", f"ip address del {FRONT}/32 dev eth0")
-    wait_told(["MASTER", "BACKUP", "MASTER"], "server1 front monitor 7")
+    wait_told("server1 front monitor 7")
+    _wait_held(c, "server1")
     c.duet("server1", "cluster stop")
-    wait_told(["MASTER", "BACKUP"] * 2, "server4 front start 0")
+    wait_told("server4 front start 0")
     c.duet("server1", "cluster start --wait=60")
     c.duet("server4", "alert remove tell")
 
@@ -153,24 +136,6 @@ def test_tracked_url_and_rise(c):
     c.duet("server1", "resource meta ask-clone failure-timeout=2s")
     _wait_held(c, "server1")
     expect(time.monotonic() - began >= 5, "the address has returned early")
-
-
-def test_tracked_interface(c):
-    """track_interface: the address leaves a node on which another interface is down."""
-    _create_front(c)
-    for name in c.nodes:
-        c.sh(name, "ip link add back0 type veth peer name back1 && ip link set back0 up && ip link set back1 up")
-        # The agent insists on arping, which the nodes lack, but with link_status_only it never calls it.
-        c.sh(name, "ln -sf /bin/false /usr/sbin/arping")
-    c.duet("server1", "resource create back ocf:heartbeat:ethmonitor interface=back0 link_status_only=true "
-                      "repeat_count=1 op monitor interval=2s timeout=60s clone --wait=30")
-    c.duet("server1", "constraint location front rule score=-INFINITY ethmonitor-back0 ne 1")
-    for state, holder in (("down", "server4"), ("up", "server1")):
-        c.sh("server1", f"ip link set back1 {state}")
-        _wait_held(c, holder)
-    c.duet("server1", "resource delete back-clone")
-    for name in c.nodes:
-        c.sh(name, "ip link delete back0; rm /usr/sbin/arping")
 
 
 def test_heartbeat(c):

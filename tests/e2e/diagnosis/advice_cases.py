@@ -308,6 +308,8 @@ SETTING_UP = [
 
 # These need a setting that another test has. It causes the finding, and follows the advice if there is any.
 ELSEWHERE = {
+    "notify_failed": "compatibility/test_scripts.test_slow_script_runs_to_its_end",
+    "tracker_failing": "compatibility/test_scripts.test_tracked_script",
     "resource_unfenced": "failover/test_stateless.test_takeover_without_a_fence_host",
     "address_conflict": "failover/test_networks.test_third_machine_is_a_warning",
     "config_forked": "diagnosis/test_advice.test_lone_commits_fork",

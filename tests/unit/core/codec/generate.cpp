@@ -704,6 +704,11 @@ ExecRequest Generator::exec_request(std::size_t index) {
                              resource_survey()};
     case 15:
       return AnnounceAddresses{list<FloatingAddress>(3, [this] { return FloatingAddress{id(), text(), text()}; })};
+    case 16:
+      return RunTrackers{list<WantedTracker>(3, [this] { return WantedTracker{name(), attributes(), text()}; })};
+    case 17:
+      return NotifyStates{
+          list<NotifyState>(3, [this] { return NotifyState{id(), name(), name(), name(), {name()}, flip()}; })};
     default:
       return RelyOnSbd{flip()};
   }
@@ -744,6 +749,8 @@ ExecReply Generator::exec_reply(std::size_t index) {
                                                  return AddressHeard{id(), static_cast<Hearing>(below(5)), text()};
                                                }),
                             resource_faults()};
+    case 7:
+      return ScriptReport{attributes()};
     default:
       return fitness();
   }

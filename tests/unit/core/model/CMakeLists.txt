@@ -7,6 +7,7 @@ duet_test(model_test LABEL unit
           config/known_agents_test.cpp config/network_need_test.cpp config/operating_state_test.cpp
           config/own_address_test.cpp config/power_state_test.cpp config/rule_test.cpp config/stateless_test.cpp
           config/temporary_stop_test.cpp config/ties_test.cpp
+          config/scripts_test.cpp state/script_state_test.cpp
           options/maintenance_test.cpp options/meta_options_test.cpp options/node_health_test.cpp
           options/option_tables_test.cpp options/options_test.cpp options/properties_test.cpp
           options/retry_options_test.cpp options/service_check_test.cpp options/stop_time_test.cpp

@@ -227,6 +227,8 @@ void Pair::execute(NodeId id, const ExecRequest& request) {
   if (const auto* sbd = std::get_if<RelyOnSbd>(&request)) node.sbd_relied_on = sbd->relied_on;
   if (const auto* wish = std::get_if<ExamineReadiness>(&request)) node.examinations.push_back(*wish);
   if (const auto* gate = std::get_if<GateUnits>(&request)) node.gate = *gate;
+  if (const auto* trackers = std::get_if<RunTrackers>(&request)) node.tracked = *trackers;
+  if (const auto* states = std::get_if<NotifyStates>(&request)) node.notified.append_range(states->states);
   if (const auto* ask = std::get_if<AskForAddresses>(&request)) {
     ++node.questions;
     AddressesHeard heard{ask->question, {}};

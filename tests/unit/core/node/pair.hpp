@@ -56,6 +56,8 @@ struct PairNode {
   Hearing hears = Hearing::silent;             ///< when it asks for an address
   int questions = 0;
   std::vector<std::string> announced;
+  RunTrackers tracked;                ///< as its duet-execd was last told
+  std::vector<NotifyState> notified;  ///< of all orders
   bool rebooted = false;
   bool sbd_relied_on = false;
   bool disk_fails = false;
