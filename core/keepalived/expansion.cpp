@@ -40,6 +40,12 @@ std::string_view leading_name(std::string_view text) {
   return text.substr(0, text.find_first_not_of(name_characters));
 }
 
+/// `include NAME`, or a variant that only differs in what keepalived logs.
+bool is_include(std::string_view line) {
+  const std::size_t length = line.find_first_of(blanks);
+  return line.starts_with("include") && (length == 7 || (length == 8 && std::string_view{"rmwba"}.contains(line[7])));
+}
+
 std::string directory_of(const std::string& path) {
   const std::size_t slash = path.rfind('/');
   return slash == std::string::npos ? "." : path.substr(0, slash);
@@ -106,6 +112,10 @@ class Expander {
                      "shorten it; keepalived cannot read it either");
     }
     if (continued_) {
+      if (is_include(line)) {
+        return fail_at(place, Errc::invalid_argument, "keepalived misreads an include within a parameter's definition",
+                       "define a parameter with that file's lines instead");
+      }
       add_to_definition(line);
       return {};
     }
@@ -116,11 +126,7 @@ class Expander {
       for (const std::string& part : *replaced) DUET_TRY(take(place, trimmed(part, blanks), depth + 1));
       return {};
     }
-    const std::string_view word = line.substr(0, line.find_first_of(blanks));
-    if (word == "include" ||
-        (word.size() == 8 && word.starts_with("include") && std::string_view{"rmwba"}.contains(word[7]))) {
-      return include(place, trimmed(line.substr(word.size()), blanks), depth);
-    }
+    if (is_include(line)) return include(place, trimmed(line.substr(line.find_first_of(blanks)), blanks), depth);
     return emit(place, line);
   }
 

@@ -201,6 +201,10 @@ std::string own_test_for(const Program& program) {
   return looks_for_process && name.size() <= longest_process_name && plain_name(name) == name ? "process=" + name : "";
 }
 
+bool is_installed(std::string path, Sources& sources) {
+  return !locate(path, sources).empty();
+}
+
 bool examine(Program& program, const ScriptLine& line, Sources& sources, Findings& findings) {
   const auto say = [&](Fate fate, std::string_view text) {
     note(findings, fate, line.statement, text);
@@ -231,6 +235,8 @@ bool examine(Program& program, const ScriptLine& line, Sources& sources, Finding
       })) {
     say(Fate::differs, "no shell reads it, as under keepalived 2, so operators such as | are mere arguments");
   }
+  if (line.statement.text.contains('\\'))
+    say(Fate::differs, "keepalived 2.2 reads a backslash twice, and 2.4 once, as Duet does");
   std::string text = formatted("{}\n{}", join(program.words, " "), summary);
   if (is_among(base_name(path), {"sh", "bash"}) && program.words.size() > 1 && program.words[1].starts_with('/')) {
     text += "\n" + sources.script(program.words[1], summary_of_program);

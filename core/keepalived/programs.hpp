@@ -29,8 +29,12 @@ struct ScriptLine {
 /// Adds the findings of the line, and gives nothing if it is lost. The program may be relative yet.
 [[nodiscard]] std::optional<Program> read_program(const ScriptLine& line, Findings& findings);
 
-/// The setting of a tracker that does what the program does, such as process=haproxy for `killall -0 haproxy`; or empty.
+/// The setting of a tracker that does what the program does, such as process=haproxy for `killall -0 haproxy`; or
+/// empty.
 [[nodiscard]] std::string own_test_for(const Program& program);
+
+/// Whether the file of the program is found, as keepalived would look for it.
+[[nodiscard]] bool is_installed(std::string path, Sources& sources);
 
 /// Finds the program and its default user, and adds the findings about them. False if the line is lost.
 [[nodiscard]] bool examine(Program& program, const ScriptLine& line, Sources& sources, Findings& findings);

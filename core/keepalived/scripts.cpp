@@ -149,6 +149,11 @@ void Scripts::complete(Definition& definition) {
     if (!tracker.test.empty()) {
       note(findings_, Fate::carried_over, definition.script->statement,
            formatted("{}, which needs no script", tracker.test));
+      const std::string& path = program->words.front();
+      if (tracker.test.starts_with("process=") && !is_installed(path, sources_)) {
+        note(findings_, Fate::differs, definition.script->statement,
+             formatted("{} was not found here. Without it keepalived tracks nothing, but Duet does", path));
+      }
     } else if (program && accept(*program, *definition.script)) {
       tracker.program = *program;
     }

@@ -57,6 +57,7 @@ TEST_CASE("keepalived.conf: an unreadable file is refused with its line and the 
   CHECK_THAT(error_of("\n\n\u00A0priority 5"),
              Catch::StartsWith("/k/main:3: ") && Catch::Contains("non-breaking space"));
   CHECK(error_of("interface ${_ENV NIC}") == "/k/main:1: only the running keepalived knows ${_ENV}");
+  CHECK_THAT(error_of("$A= \\\ninclude b"), Catch::StartsWith("/k/main:2: keepalived misreads an include"));
   CHECK(error_of("~SEQ(N, 1, 0, 5) x") == "/k/main:1: ~SEQ cannot be read");
 }
 
