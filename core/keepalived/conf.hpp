@@ -17,8 +17,8 @@ struct Address {
   Place place;
   net::IpAddress ip;
   unsigned prefix = 0;
-  std::string interface = {};  ///< its `dev`, or else the instance's; empty if the file names none
-  std::string label = {};      ///< what follows "INTERFACE:"
+  std::string interface = {};                ///< its `dev`, or else the instance's; empty if the file names none
+  std::string label = {};                    ///< what follows "INTERFACE:"
   std::vector<std::string> parameters = {};  ///< the others of ocf:duet:IPaddr2, as NAME=VALUE
 };
 

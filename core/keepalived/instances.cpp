@@ -80,8 +80,8 @@ class InstanceReader {
       lists_.push_back(&setting);
     } else if (keyword == "priority") {
       const auto priority = number_in(setting, 1, 1, owner_priority, findings_);
-instance_.priority = priority.value_or(100);
-if (priority) say(Fate::carried_over, formatted("this node's score for {}", instance_.name));
+      instance_.priority = priority.value_or(100);
+      if (priority) say(Fate::carried_over, formatted("this node's score for {}", instance_.name));
     } else if (keyword == "state") {
       has_state_ = true;
       instance_.begins_as_master = instance_.begins_as_master || setting.word(1) == "MASTER";

@@ -108,7 +108,8 @@ std::optional<Route> read_route(const Statement& line, const std::vector<Address
     if (const auto to = with_prefix(word); to && route.destination.empty()) {
       route.destination = network_of(*to);
     } else if (word == "default" || word == "default6") {
-      route.destination = line.text.contains(':') || line.text.contains("inet6") || word == "default6" ? "::/0" : "0.0.0.0/0";
+      route.destination =
+          line.text.contains(':') || line.text.contains("inet6") || word == "default6" ? "::/0" : "0.0.0.0/0";
     } else if (word == "no_track") {
       route.is_tracked = false;
     } else if ((word == "via" || word == "gw" || word == "src") && net::parse_address(value)) {
@@ -137,9 +138,10 @@ std::optional<Route> read_route(const Statement& line, const std::vector<Address
     return lost("ocf:heartbeat:Route cannot add a second route to the network of an address");
   }
   const bool is_default = is_in_main_table && route.destination.ends_with("/0");
-  findings.push_back({is_default ? Fate::differs : Fate::carried_over, line.place,
-                      formatted("{}: a route{}", line.text,
-                                is_default ? ", which cannot start beside another default route without a metric" : "")});
+  findings.push_back(
+      {is_default ? Fate::differs : Fate::carried_over, line.place,
+       formatted("{}: a route{}", line.text,
+                 is_default ? ", which cannot start beside another default route without a metric" : "")});
   return route;
 }
 

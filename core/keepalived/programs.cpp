@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 #include <span>
 
 #include "core/base/escape.hpp"
@@ -212,7 +213,7 @@ bool examine(Program& program, const ScriptLine& line, Sources& sources, Finding
   };
   std::string& path = program.words.front();
   if (path.starts_with('<') || is_among(path, {"if", "[[", "exit", "!", "(", "{", "cd", "exec", "."})) {
-    return say(Fate::lost, "it needs a shell. Write: \"/bin/sh -c 'COMMANDS'\"");
+    return say(Fate::lost, "it needs a shell. Put these commands into a script");
   }
   if (!path.starts_with('/') && path.contains('/')) return say(Fate::lost, "give the program's absolute path");
   const std::string summary = locate(path, sources);
@@ -238,8 +239,9 @@ bool examine(Program& program, const ScriptLine& line, Sources& sources, Finding
   if (line.statement.text.contains('\\'))
     say(Fate::differs, "keepalived 2.2 reads a backslash twice, and 2.4 once, as Duet does");
   std::string text = formatted("{}\n{}", join(program.words, " "), summary);
-  if (is_among(base_name(path), {"sh", "bash"}) && program.words.size() > 1 && program.words[1].starts_with('/')) {
-    text += "\n" + sources.script(program.words[1], summary_of_program);
+  // The program may be an interpreter, or sudo.
+  for (const std::string& word : program.words | std::views::drop(1)) {
+    if (word.starts_with('/') && word.ends_with(".sh")) text += "\n" + sources.script(word, summary_of_program);
   }
   note_controls(text, path, line.statement, findings);
   return true;

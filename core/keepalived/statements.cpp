@@ -61,7 +61,8 @@ Result<std::vector<Statement>> statements_of(std::vector<Line> lines, Findings& 
     }
   }
   if (open.size() > 1) {
-    note(findings, Fate::differs, *open[1], "it lacks a '}', so it ends with the file. Make sure that the file is whole");
+    note(findings, Fate::differs, *open[1],
+         "it lacks a '}', so it ends with the file. Make sure that the file is whole");
   }
   return std::move(root.block);
 }

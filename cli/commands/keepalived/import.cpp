@@ -79,9 +79,10 @@ Outcome<keepalived::Conf> read_node(const NodeFile& file, const std::string& tex
 
 Outcome<void> check_new_file(const std::string& path, const keepalived::Conf& first, const keepalived::Conf& second) {
   const auto is_it = [&](const keepalived::File& file) { return is_same_file(file.path, path); };
-  const auto there = find_keepalived_files(path).value_or({});
+  std::error_code missing;
+  const std::string there = std::filesystem::is_regular_file(path, missing) ? text_of_file(path).value_or("") : "";
   if (std::ranges::none_of(first.files, is_it) && std::ranges::none_of(second.files, is_it) &&
-      (there.empty() || !looks_like_keepalived(there.front().text))) {
+      !looks_like_keepalived(there)) {
     return {};
   }
   return usage_failure(formatted("'{}' belongs to keepalived, and would be overwritten", escape_line(path, 200)),
