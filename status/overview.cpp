@@ -13,6 +13,7 @@
 #include "core/fencing/device.hpp"
 #include "core/health/clones.hpp"
 #include "core/health/serving.hpp"
+#include "core/model/config/stateless.hpp"
 #include "core/model/reports/finding_codes.hpp"
 #include "core/policy/forecast.hpp"
 #include "core/policy/plan.hpp"
@@ -97,11 +98,11 @@ Risks risks_by_node(const ClusterView& view, const StatusModel& model) {
   for (const NodeStatus& node : model.nodes) {
     const auto cannot_fence = [&](const NodeStatus& other) {
       if (has_reason(model, Code::node_cut_off, other)) return true;
-      return other.id != node.id && model.stonith_enabled &&
+      return other.id != node.id && model.stonith_enabled && !is_stateless_pair(view.effective) &&
              (other.fitness.lacks(Ability::fence) || !has_working_level(view, other.id, node.id));
     };
     ClusterState without = view.state;
-    if (std::ranges::any_of(model.nodes, cannot_fence) || !lose_node(view.effective, without, node.id)) continue;
+    if (std::ranges::any_of(model.nodes, cannot_fence) || !survives_loss(view.effective, without, node.id)) continue;
     risks[node.name] =
         service_risks(view, view.effective, make_plan({view.effective, without, view.quorate, {}, false}));
   }

@@ -457,9 +457,14 @@ Explanation why_node(const ClusterView& view, NodeId node) {
   }
   if (status.unclean) {
     out.text += formatted("  {} {}\n", status.name, fencing_clause(view, node));
-    out.text += "  Its resources are not started elsewhere until it is confirmed to be off.\n";
-    if (has_stateless_marks(view.effective))
-      out.text += "  Only stateless services (requires=nothing) may start before that, if their addresses are free.\n";
+    if (is_stateless_pair(view.effective)) {
+      out.text += "  All services are stateless: they start here if their addresses are free, and nobody is fenced.\n";
+    } else {
+      out.text += "  Its resources are not started elsewhere until it is confirmed to be off.\n";
+      if (has_stateless_marks(view.effective))
+        out.text +=
+            "  Only stateless services (requires=nothing) may start before that, if their addresses are free.\n";
+    }
   }
   if (status.unclean && is_being_fenced(view, node) && cut_off(view) == nullptr) {
     const std::string doubt = doubt_about_fencing(view, node);

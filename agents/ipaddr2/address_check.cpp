@@ -3,6 +3,7 @@
 // addresses of this node, and announces the marked ones for which none does. It is a separate program, so that no root
 // daemon reads from the network.
 // duet-address-check --ask [ADDRESS NIC]...: prints whether a machine answers for each address that this node lacks.
+// duet-address-check --neighbours PEER [ADDRESS NIC]...: prints whether anybody else answers on those interfaces.
 #include <grp.h>
 #include <linux/capability.h>
 #include <pwd.h>
@@ -37,15 +38,17 @@ int give_up(const std::string& why, int code) {
   return code;
 }
 
-int ask(std::span<char*> words) {
+/// With `peer`, it asks for the neighbours.
+int ask(std::span<char*> words, const char* peer) {
   if (words.size() % 2 != 0) return give_up("usage: duet-address-check --ask [ADDRESS NIC]...", EX_USAGE);
   std::vector<duet::ipaddr2::AddressQuestion> questions;
   for (std::size_t i = 0; i < words.size(); i += 2) questions.push_back({words[i], words[i + 1]});
   if (!keep_only_raw_sockets()) return give_up("it must be started as root", EX_NOPERM);
   const auto network = duet::net::read_network();
   if (!network) return give_up(network.error().what, EX_OSERR);
-  for (const std::string& line : duet::ipaddr2::answer_lines(*network, questions))
-    static_cast<void>(std::fputs(duet::formatted("{}\n", line).c_str(), stdout));
+  const auto lines = peer == nullptr ? duet::ipaddr2::answer_lines(*network, questions)
+                                     : duet::ipaddr2::neighbour_lines(*network, questions, duet::net::macs_in(peer));
+  for (const std::string& line : lines) static_cast<void>(std::fputs(duet::formatted("{}\n", line).c_str(), stdout));
   return 0;
 }
 
@@ -54,7 +57,8 @@ int ask(std::span<char*> words) {
 int main(int argc, char** argv) {
   using namespace duet::net;
   if (argc < 2) return give_up("usage: duet-address-check [--announce=]ADDRESS...", EX_USAGE);
-  if (std::string_view{argv[1]} == "--ask") return ask({argv + 2, argv + argc});
+  if (std::string_view{argv[1]} == "--ask") return ask({argv + 2, argv + argc}, nullptr);
+  if (std::string_view{argv[1]} == "--neighbours" && argc > 2) return ask({argv + 3, argv + argc}, argv[2]);
   std::set<IpAddress> addresses;
   std::set<IpAddress> to_announce;
   for (const std::string_view word : std::span{argv + 1, argv + argc}) {

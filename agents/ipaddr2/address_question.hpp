@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// The question that precedes the start of a stateless service without fencing: does another machine have its addresses?
+// The questions around a start without evidence: does another machine have these addresses, and is anybody there?
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -14,9 +15,14 @@ struct AddressQuestion {
   std::string nic;  ///< empty: the interface that is in the address's network
 };
 
-/// One line for each question: "silent", "answered WHO" or "unsent WHY". Silence means something only on an interface
-/// that has a carrier and uses ARP or neighbour discovery; on any other the question counts as unsent.
+/// One line for each question: "silent", "answered HARDWARE,... WHO", or one of "no-interface WHY", "no-carrier WHY"
+/// and "unsent WHY". HARDWARE is a hexadecimal number.
 [[nodiscard]] std::vector<std::string> answer_lines(const net::Network& network,
                                                     const std::vector<AddressQuestion>& questions);
+
+/// The same, for the question whether a neighbour that is not the `peer` answers on the interface of each address.
+[[nodiscard]] std::vector<std::string> neighbour_lines(const net::Network& network,
+                                                       const std::vector<AddressQuestion>& questions,
+                                                       const std::set<net::MacAddress>& peer);
 
 }  // namespace duet::ipaddr2

@@ -17,7 +17,7 @@ struct ParameterInfo {
   std::string_view text;
 };
 
-inline constexpr std::array<ParameterInfo, 25> parameter_table{{
+inline constexpr std::array<ParameterInfo, 26> parameter_table{{
     {"ip", "string", "", "IPv4 or IPv6 address",
      "The address that this resource brings up, without prefix length: IPv4 as a dotted quad, for example 192.0.2.10, "
      "or IPv6, for example 2001:db8::10."},
@@ -53,6 +53,9 @@ inline constexpr std::array<ParameterInfo, 25> parameter_table{{
      "ready to forward the first ones."},
     {"arp_count_refresh", "integer", "0", "Number of announcements with each monitor",
      "How many times the address is announced during a monitor action; 0 is none."},
+    {"arp_refresh", "integer", "60", "Time between later announcements in s",
+     "Seconds after which Duet announces the running address again, unless another machine answers for it; 0 is never. "
+     "It needs duplicate_check."},
     {"arp_bg", "boolean", "true", "Announce from the background",
      "Whether all announcements but the first are sent from the background after the start has been reported done. "
      "The background process ends when the address is removed."},

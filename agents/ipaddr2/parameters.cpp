@@ -15,6 +15,7 @@ namespace {
 constexpr std::size_t name_length = 15;
 constexpr unsigned arp_count_max = 1000;
 constexpr unsigned arp_interval_max_ms = 60'000;
+constexpr unsigned arp_refresh_max_s = 86'400;
 constexpr unsigned drain_max_ms = 5000;  ///< well within the timeout of a stop
 
 std::unexpected<OcfFailure> wrong(std::string_view name, std::string_view value, std::string_view allowed) {
@@ -112,6 +113,7 @@ OcfResult<void> read_announcements(const OcfEnvironment& environment, Parameters
   const auto count = DUET_TRY(number_of(environment, "arp_count", {1, arp_count_max}));
   const auto refresh = DUET_TRY(number_of(environment, "arp_count_refresh", {0, arp_count_max}));
   const auto interval = DUET_TRY(number_of(environment, "arp_interval", {1, arp_interval_max_ms}));
+  DUET_TRY(number_of(environment, "arp_refresh", {0, arp_refresh_max_s}));  // duet-execd acts on it
   parameters.arp_count = count;
   parameters.arp_count_refresh = refresh;
   parameters.arp_interval = std::chrono::milliseconds{interval};

@@ -2,12 +2,10 @@
 // The action start. It works in rounds, and each round takes every address as far as it can go without waiting.
 #include <algorithm>
 #include <cerrno>
-#include <cstdlib>
 #include <cstring>
 
 #include "agents/ipaddr2/actions.hpp"
 #include "agents/ipaddr2/announcer.hpp"
-#include "core/base/text.hpp"
 #include "platform/clock/clock.hpp"
 
 namespace duet::ipaddr2 {
@@ -17,7 +15,7 @@ namespace {
 /// How long another host may go on answering before a start is refused. A node that has just been powered off may
 /// still answer: its network outlives it for a moment when it is a container.
 constexpr Duration duplicate_patience = 3s;
-constexpr Duration duplicate_pause = 200ms;
+constexpr Duration duplicate_pause = 300ms;  ///< with 4 packets each time, below what switches accept
 /// Autonegotiation of a copper link takes 2 to 3 s.
 constexpr Duration carrier_patience = 4s;
 /// The kernel's own detection: one probe and a random delay of up to 1 s each (RFC 4862 5.4), with room.
@@ -37,6 +35,7 @@ struct Candidate {
   Start* start = nullptr;
   int link_index = 0;
   std::optional<std::size_t> question = {};  ///< its place in the probe
+  bool is_checked = false;                   ///< by that probe or by duetd
 };
 
 /// An address on two interfaces would be answered for by both. A copy on loopback is how real servers of LVS have it.
@@ -52,8 +51,7 @@ OcfResult<void> refuse_elsewhere(const net::Network& network, const Target& targ
 /// A switch that answers ARP from its table still names the last holder, which is no conflict.
 void ignore_peer(const OcfEnvironment& environment, std::set<net::MacAddress>& claimants) {
   const auto peer = environment.parameter(std::string{"CRM_meta_"} + peer_hardware_name);
-  for (const std::string& word : split_at_blanks(peer.value_or("")))
-    claimants.erase(net::mac_of_number(std::strtoull(word.c_str(), nullptr, 16)));
+  for (const net::MacAddress& mac : net::macs_in(peer.value_or(""))) claimants.erase(mac);
 }
 
 class Starter {
@@ -97,6 +95,10 @@ class Starter {
       if (!link || *link == nullptr) continue;
       candidates.push_back({&start, (*link)->index});
       if (!start.parameters.duplicate_check || !net::can_announce(**link) || !(*link)->usable()) continue;
+      candidates.back().is_checked = true;
+      // duetd could not ask on an interface that was down.
+      const bool was_asked = start.call->environment().parameter(std::string{"CRM_meta_"} + was_asked_name) == "true";
+      if (was_asked && !carrier_due_.contains((*link)->index)) continue;
       candidates.back().question = questions.size();
       questions.push_back({**link, start.parameters.target.ip});
     }
@@ -176,7 +178,7 @@ class Starter {
                                                    .broadcast = broadcast_address(parameters, place->prefix),
                                                    .label = place->label,
                                                    .no_prefix_route = parameters.noprefixroute,
-                                                   .no_duplicate_detection = parameters.nodad || candidate.question,
+                                                   .no_duplicate_detection = parameters.nodad || candidate.is_checked,
                                                    .preferred_lifetime_s = parameters.preferred_lifetime_s});
     if (!added && added.error().code != Errc::exists) return failed(added.error());
     candidate.start->call->note("added " + ip.to_string() + "/" + std::to_string(place->prefix) + " to " +

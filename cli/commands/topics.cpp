@@ -84,7 +84,7 @@ constexpr std::string_view two_node = R"(Two nodes: which node survives when the
   node is still powered on, so that the active node wins. Behind one duet-virtd, with notice=yes, it waits 0.8 s.
   If you have not set that property, a slow fence device raises the delay to up to 30 s.
   A node that is known to be off takes no part in decisions until it has rejoined.
-  A node that starts alone starts no resources until the other node has joined or is known to be off (wait_for_all).
+  A node that starts alone starts only stateless services until the other node has joined or is known to be off.
   With the property lone-start=true, it powers the other node off after startup-fence-wait and then starts them.
   A configuration change is acknowledged once both nodes have it on disk, or once one node has it and the other is
   known to be off.
@@ -151,7 +151,7 @@ constexpr std::string_view differences = R"(Differences from pcs
   migration    what must start after a resource that migrates is restarted, and does not migrate itself
   reload       needs the operation reload or reload-agent on the resource; 'resource create' adds it as pcs does
   parameters   an operation has no parameters of its own, so their change restarts nothing
-  no device    while fencing is enabled and a node has no fence device, nothing is started or restarted
+  no device    while fencing is enabled and a node has no fence device, only stateless services are started
   two copies   in the group 'VIP db web', VIP has multiple-active=stop_unexpected and runs twice. The later members
                stop only until the extra copy is gone, so web is restarted, but db may keep running
   order        if B runs although it must start after A, and A is stopped, A starts only after B has stopped

@@ -15,6 +15,7 @@
 #include "core/model/config/fence_cover.hpp"
 #include "core/model/config/members.hpp"
 #include "core/model/config/operating_state.hpp"
+#include "core/model/config/stateless.hpp"
 #include "core/model/config/ties.hpp"
 #include "core/model/options/maintenance.hpp"
 #include "core/model/options/option_names.hpp"
@@ -208,7 +209,8 @@ Objection objection_to(const ClusterView& now, const Plan& present, const Outloo
 
 void add_last_devices(const ClusterConfig& before, Asks asks, Outlook& outlook) {
   const ClusterConfig& after = outlook.end.effective;
-  if (!cluster_options(before).stonith_enabled || !cluster_options(after).stonith_enabled) return;
+  if (!cluster_options(before).stonith_enabled || !cluster_options(after).stonith_enabled || is_stateless_pair(after))
+    return;
   std::vector<std::string> names;
   ObjectId device;
   for (const Node& node : before.nodes) {

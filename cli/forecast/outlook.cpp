@@ -134,7 +134,7 @@ Outlook play(const ClusterView& now, const Proposal& proposal, const Obstacles& 
     ClusterState state = state_after_commit(now.effective, config, now.state);
     for (const NodeId node : proposal.leaving) state.nodes[node].leaving = true;
     for (const MoveResource& move : proposal.moves) begin_move(config, state, move.id, move.target);
-    for (const NodeId node : proposal.lost) static_cast<void>(lose_node(config, state, node));
+    for (const NodeId node : proposal.lost) static_cast<void>(survives_loss(config, state, node));
     run_to_rest(std::move(config), std::move(state), proposal, obstacles, outlook);
   }
   if (const auto& then = proposal.then) {

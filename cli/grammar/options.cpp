@@ -94,7 +94,7 @@ constexpr std::array known_options{
     OptionInfo{"on-both", "", 0, Arity::none, if_listed, "",
                "run the service on both nodes, and move only the address"},
     OptionInfo{"stateless", "", 0, Arity::none, if_listed, "",
-               "let the service start without fencing once nobody answers for its address"},
+               "need no fencing: the service starts once nobody answers for its address"},
     OptionInfo{"last-move", "", 0, Arity::none, if_listed, "", "explain the resource's last move"},
     OptionInfo{"incidents", "", 0, Arity::none, if_listed, "", "list the incidents with their outages, newest first"},
     OptionInfo{"count", "", 'n', Arity::required, if_listed, "N", "number of entries to show"},

@@ -10,6 +10,7 @@
 #include "core/admin/steps.hpp"
 #include "core/base/format.hpp"
 #include "core/model/config/fence_cover.hpp"
+#include "core/model/config/stateless.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/starting.hpp"
 
@@ -24,7 +25,8 @@ bool has_usable_device(const ClusterConfig& config) {
 /// The last way to fence goes while fencing is on: nothing could be started any more (S18).
 admin::Outcome check_danger(const ClusterConfig& before, const ClusterConfig& after, bool confirmed) {
   if (confirmed || !has_usable_device(before) || has_usable_device(after)) return std::nullopt;
-  if (!cluster_options(after).stonith_enabled || after.primitives.empty()) return std::nullopt;
+  if (!cluster_options(after).stonith_enabled || after.primitives.empty() || is_stateless_pair(after))
+    return std::nullopt;
   return Error{Errc::dangerous, "this removes the last fence device",
                "stonith-enabled is true: no resource could be started, and a lost node's resources would not fail over",
                "add --yes to proceed"};

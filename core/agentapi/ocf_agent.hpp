@@ -65,6 +65,8 @@ class OcfEnvironment {
 /// A meta attribute of the start of Duet's own address agent: the hardware addresses of a peer that is known not to
 /// have the address, as hexadecimal numbers between blanks.
 inline constexpr const char* peer_hardware_name = "peer_hardware";
+/// Another one. "true": duetd has just asked for the address, and has decided which answers count (S26).
+inline constexpr const char* was_asked_name = "was_asked";
 
 /// The spellings of resource-agents and Pacemaker: yes true on 1 ja y / no false off 0 n, in any case. Nothing for
 /// other texts: a misspelt switch must not silently mean "off".

@@ -152,6 +152,8 @@ DUET_MESSAGE(AskForAddresses) {
   DUET_FIELD(question);
   DUET_FIELD(addresses, as::List{limits::resources});
   if (pass != Pass::put || !value.units.wanted.empty()) DUET_FIELD(units);
+  DUET_FIELD(of_neighbours);
+  DUET_FIELD(peer_hardware, as::List{AddressReport::remembered_max});
 }
 
 DUET_MESSAGE(AnnounceAddresses) {
@@ -236,6 +238,8 @@ DUET_MESSAGE(AddressHeard) {
   DUET_FIELD(resource, as::id);
   DUET_FIELD(hearing, as::Choice{Hearing::answered});
   DUET_FIELD(detail, as::Text{});
+  DUET_FIELD(link, as::Choice{InterfaceFault::no_carrier});
+  DUET_FIELD(machines, as::List{duet::AddressHeard::machines_max});
 }
 
 DUET_MESSAGE(AddressesHeard) {

@@ -32,6 +32,7 @@ DUET_MESSAGE(Handover) {
   DUET_FIELD(peer_sbd);
   DUET_FIELD(instances, as::List{limits::resources}, as::id);
   DUET_FIELD(took_over, as::List{limits::resources}, as::id);
+  DUET_FIELD(peer_hardware, as::List{AddressReport::remembered_max});
 }
 
 }  // namespace duet::v1

@@ -30,6 +30,8 @@ DUET_MESSAGE(Hello) {
   DUET_FIELD(prepared);
   DUET_FIELD(solo_base);
   DUET_FIELD(evidence_against_you);
+  DUET_FIELD_AS(started_alone, value.split.started_alone);
+  DUET_FIELD_AS(heard_others, value.split.heard_others);
 }
 
 DUET_MESSAGE(SnapshotChunk) {

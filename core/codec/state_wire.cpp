@@ -167,6 +167,7 @@ DUET_MESSAGE(ServiceNote) {
   DUET_FIELD(text, as::Text{duet::ServiceNote::text_length});
   DUET_FIELD(quote, as::Text{duet::ServiceNote::text_length});
   DUET_FIELD(is_doubt);
+  DUET_FIELD(bars_takeover);
 }
 
 DUET_MESSAGE(FileDigest) {
@@ -260,7 +261,7 @@ DUET_MESSAGE(ResourceOnNode) {
   DUET_FIELD(failback_due);
   DUET_FIELD(outdated_parameters);
   DUET_FIELD(sibling_ran);
-  DUET_FIELD(hearing, as::Choice{Hearing::answered});
+  DUET_FIELD(hearing, as::Choice{Hearing::given_up});
   DUET_FIELD(waived);
   DUET_FIELD(took_over);
   DUET_FIELD(recovers_from_hang);
@@ -293,6 +294,8 @@ DUET_MESSAGE(NodeState) {
   DUET_FIELD(awaits_unfencing);
   if (pass == Pass::take || value.fitness != duet::Fitness{}) DUET_FIELD(fitness);
   DUET_FIELD(provisional_standby);
+  DUET_FIELD_AS(started_alone, value.split.started_alone);
+  DUET_FIELD_AS(heard_others, value.split.heard_others);
 }
 
 DUET_MESSAGE(PreparedEntry) {

@@ -10,6 +10,7 @@
 #include "core/doctor/membership.hpp"
 #include "core/model/config/fence_cover.hpp"
 #include "core/model/config/power_state.hpp"
+#include "core/model/config/stateless.hpp"
 #include "core/model/config/virt_agent.hpp"
 #include "core/model/reports/finding_codes.hpp"
 #include "core/setup/corosync_conf.hpp"
@@ -247,7 +248,10 @@ void check_cluster(const Facts& facts, Report& report) {
     const Area area = warning.code == Code::node_cut_off ? Area::corosync : Area::system;
     report.add(area, std::move(warning));
   }
-  add(fencing_findings(view.effective, view.state), Area::fence, "every node is covered by a fence device", report);
+  add(fencing_findings(view.effective, view.state), Area::fence,
+      is_stateless_pair(view.effective) ? "all services are stateless, so no fence device is needed"
+                                        : "every node is covered by a fence device",
+      report);
   check_fence_key(facts, report);
   check_power_states(view.effective, report);
   add(validate(view.effective), Area::config, "the configuration is valid", report);

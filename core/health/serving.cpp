@@ -283,7 +283,7 @@ std::vector<Finding> uncovered_reasons(const ClusterView& view) {
   if (view.effective.colocations.empty() && view.effective.orders.empty() && SharedPorts{view}.empty()) return reasons;
   for (const NodeId node : view.state.joined()) {
     ClusterState without = view.state;
-    if (!lose_node(view.effective, without, node)) continue;
+    if (!survives_loss(view.effective, without, node)) continue;
     const Plan plan = make_plan({view.effective, without, view.quorate, {}, false});
     for (const ServiceRisk& risk : service_risks(view, view.effective, plan)) {
       const std::string name = view.effective.node_name(node);

@@ -175,9 +175,14 @@ class Judge {
       const ResourceOnNode* on = view_.state.find(id, view_.self);
       if (on == nullptr || !on->took_over || on->activity != Activity::running) continue;
       const ObjectId service = outermost(view_.effective, id);
-      add({Code::resource_unfenced, Severity::warning, service, view_.node_name,
-           formatted("{} runs on {} beside {}, which has not been fenced and may run it too", service, view_.node_name,
-                     lost->name),
+      std::string text = view_.state.node(view_.self).split.started_alone
+                             ? formatted(
+                                   "{} runs on {}, which has started alone with the configuration that it last stored; "
+                                   "{} may run it too",
+                                   service, view_.node_name, lost->name)
+                             : formatted("{} runs on {} beside {}, which has not been fenced and may run it too",
+                                         service, view_.node_name, lost->name);
+      add({Code::resource_unfenced, Severity::warning, service, view_.node_name, std::move(text),
            formatted("duet why {}", lost->name)});
     }
   }
@@ -313,7 +318,9 @@ class Judge {
     if (!view_.quorate && !view_.state.joined().empty()) {
       const auto missing = std::ranges::find(model_.nodes, false, &NodeStatus::online);
       const bool waits = view_.waiting_for_all && missing != model_.nodes.end();
-      add({Code::no_quorum, Severity::warning, "", "", "no quorum: nothing new is started",
+      add({Code::no_quorum, Severity::warning, "", "",
+           waits && has_stateless_marks(view_.effective) ? "no quorum: only stateless services are started"
+                                                         : "no quorum: nothing new is started",
            waits ? "duet why " + missing->name : "duet quorum status"});
     }
   }
@@ -352,29 +359,30 @@ class Judge {
            "duet property set stonith-enabled=true"});
       return;
     }
+    if (is_stateless_pair(view_.effective)) return;
+    const char* const effect =
+        has_stateless_marks(view_.effective) ? "only stateless services can be started" : "nothing can be started";
     // Without a network of its own, this node learns nothing from a host's silence.
     if (cut_off(view_) == nullptr) add_all(silent_host_findings(view_));
     for (const auto node : unverified_nodes(view_.effective, view_.state)) {
       add({Code::fence_node_unverified, Severity::warning, view_.effective.node_name(node), "",
-           formatted("no fence device of {} has ever answered: nothing can be started",
-                     view_.effective.node_name(node)),
+           formatted("no fence device of {} has ever answered: {}", view_.effective.node_name(node), effect),
            "duet stonith status"});
     }
     for (const auto node : unlisted_nodes(view_.effective, view_.state)) {
       add({Code::fence_node_unlisted, Severity::warning, view_.effective.node_name(node), "",
-           formatted("no fence device has {} in its list: nothing can be started", view_.effective.node_name(node)),
+           formatted("no fence device has {} in its list: {}", view_.effective.node_name(node), effect),
            "duet verify"});
     }
     for (const auto node : uncovered_nodes(view_.effective)) {
       if (view_.effective.devices.empty()) {
         if (quoted_.contains(Reason::no_fencing)) return;
-        add({Code::no_fence_device, Severity::warning, "", "", "no fence device: nothing can be started",
+        add({Code::no_fence_device, Severity::warning, "", "", formatted("no fence device: {}", effect),
              "duet stonith create --help"});
         return;
       }
       add({Code::fence_node_uncovered, Severity::warning, view_.effective.node_name(node), "",
-           formatted("no fence device covers {}: nothing can be started", view_.effective.node_name(node)),
-           "duet stonith config"});
+           formatted("no fence device covers {}: {}", view_.effective.node_name(node), effect), "duet stonith config"});
     }
     for (const auto& group : model_.resources) {
       for (const auto& item : group.items) {
@@ -476,7 +484,7 @@ std::string fencing_clause(const ClusterView& view, NodeId target) {
                                      [&](const FencingProgress& p) { return p.target == target; });
   const ClusterOptions options = cluster_options(view.effective);
   if (progress == view.fencing.end()) {
-    if (!options.stonith_enabled) return "is unreachable";
+    if (!options.stonith_enabled || is_stateless_pair(view.effective)) return "is unreachable";
     const NodeHost* host = cut_off(view) == nullptr ? silent_host_of(view, target) : nullptr;
     return "is unreachable and not confirmed to be off" +
            (host == nullptr ? "" : ": " + silent_host_text(host->address, view.effective.node_name(target)));

@@ -11,6 +11,7 @@
 #include "core/health/status_parts.hpp"
 #include "core/model/config/fence_cover.hpp"
 #include "core/model/config/group_order.hpp"
+#include "core/model/config/stateless.hpp"
 #include "core/model/options/options.hpp"
 #include "core/policy/plan.hpp"
 
@@ -88,7 +89,7 @@ void add_versions(const ClusterView& view, StatusModel& model) {
 
 void add_warnings(const ClusterView& view, StatusModel& model) {
   const ClusterOptions options = cluster_options(view.effective);
-  if (options.stonith_enabled && view.effective.devices.empty()) {
+  if (options.stonith_enabled && view.effective.devices.empty() && !is_stateless_pair(view.effective)) {
     model.warnings.emplace_back("No stonith devices and stonith-enabled is not false");
   }
 }

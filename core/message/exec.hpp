@@ -122,6 +122,9 @@ struct AskForAddresses {
   std::uint64_t question = 0;
   std::vector<FloatingAddress> addresses;
   SurveyResources units = {};  ///< the stateless units, whose ties are looked for at the same time
+  /// Ask instead whether any machine but the peer answers on the interface of each address.
+  bool of_neighbours = false;
+  std::vector<std::uint64_t> peer_hardware = {};  ///< only with `of_neighbours`
 };
 /// Tell the neighbours again that these addresses are on this node.
 struct AnnounceAddresses {
@@ -200,10 +203,16 @@ struct BootLinkRemoved {
   ObjectId resource;
   std::string link;  ///< its path
 };
+/// Why a question could not be sent. The numbers are on the wire.
+enum class InterfaceFault : std::uint8_t { none, no_interface, no_carrier };
 struct AddressHeard {
+  static constexpr std::size_t machines_max = 4;
+
   ObjectId resource;
   Hearing hearing = Hearing::unsent;
   std::string detail;  ///< who has answered, or why the question could not be sent
+  InterfaceFault link = InterfaceFault::none;
+  std::vector<std::uint64_t> machines = {};  ///< the hardware addresses that have answered
 };
 struct AddressesHeard {
   std::uint64_t question = 0;

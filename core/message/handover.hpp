@@ -34,6 +34,7 @@ struct Handover {
   std::optional<SbdReport> peer_sbd;  ///< the last report of a lost peer, if a fencing may rely on it
   std::vector<ObjectId> instances;    ///< the clones that run here, or ran here when the peer was lost
   std::vector<ObjectId> took_over;    ///< resources that this node has started without evidence (S26)
+  std::vector<std::uint64_t> peer_hardware;
   friend bool operator==(const Handover&, const Handover&) = default;
 };
 

@@ -38,6 +38,7 @@ struct Hello {
   ConfigPosition
       solo_base;  ///< index from which the newest epoch was opened; entries of older epochs above it are abandoned
   std::optional<Evidence> evidence_against_you;  ///< newest record against the boot that the receiver may have (S6(i))
+  SplitRecord split = {};
 };
 
 struct SnapshotChunk {

@@ -6,6 +6,7 @@
 #include <array>
 
 #include "core/model/config/scripts.hpp"
+#include "core/model/config/stateless.hpp"
 
 namespace duet {
 
@@ -13,6 +14,7 @@ std::span<const FeatureInfo> feature_table() {
   // A row goes when the floor reaches its minor.
   static constexpr auto rows = std::to_array<FeatureInfo>({
       {"trackers or notify scripts", 7, uses_scripts},
+      {"stateless services without a fence device", stateless_pair_minor, has_stateless_without_device},
   });
   return rows;
 }

@@ -167,6 +167,7 @@ TraceText rules_text(const ClusterConfig& config) {
   text.merge(clones_text(config));
   for (const StatelessService& service : stateless_services(config))
     text["stateless"] += formatted("{}>{};", join(service.members, ","), join(service.addresses, ","));
+  if (const auto clones = stateless_clones(config); !clones.empty()) text["stateless_clones"] = join(clones, ",");
   return text;
 }
 
@@ -186,6 +187,7 @@ TraceEvent quorum_event(const QuorumChanged& quorum) {
   TraceEvent event;
   event.kind = TraceKind::view;
   event.text = {{"corosync", list(quorum.members)}, {"quorate", quorum.quorate ? "yes" : "no"}};
+  if (quorum.waiting_for_all) event.text["waits_for_all"] = "yes";
   return event;
 }
 

@@ -114,7 +114,10 @@ void NodeCore::Impl::handle(const Event& event) {
           },
           [&](const DisksChecked& disks) { members.fitness.disks_checked(disks.fitness); },
           [&](const ProcessEnded& process) { config.abandoned.process_ended(process.pid); },
-          [&](const FarewellAnswered& answer) { members.leave_inquiry.answered(answer); },
+          [&](const FarewellAnswered& answer) {
+            members.leave_inquiry.answered(answer);
+            resources.stateless.answered(answer);
+          },
           [&](const StopWanted&) { members.shutdown.begin(); },  //
           [&](const TimePassed&) {}},
       event);
@@ -269,6 +272,7 @@ void NodeCore::Impl::poll() {
   services.writes.poll();
   fencing.sbd.poll();
   fencing.dlm.poll();
+  members.readiness.rehearsed(resources.stateless.faults());
   members.fitness.poll();  // before the heartbeat, so that the peer learns of a fault before its effects
   base.delay.poll();
   base.heartbeat.report_delay(base.delay.report());

@@ -105,10 +105,10 @@ struct ResourceParts {
   OperationRunner operations{services, base.heartbeat, config.failed_stops, fencing.unfencing, fencing.sbd,
                              retries,  software};
   CarrierLoss carrier{services, base.heartbeat};
-  MonitorScheduler monitors{services, config.resources, base.planner, software, carrier};
-  UnitGates unit_gates{services};
   ScriptOrders scripts{services, config.attributes};
   StatelessTakeover stateless{services, writer};
+  MonitorScheduler monitors{services, config.resources, base.planner, software, carrier, stateless};
+  UnitGates unit_gates{services};
 };
 
 /// Nodes that join, leave or are lost, and what depends on that.
@@ -149,7 +149,7 @@ struct MemberParts {
 ///   - EvidenceLog: evidence has become durable, or the disk has taken too long;
 ///   - OverrideCommitter: an emergency override has ended a maintenance;
 ///   - FenceHistory: a fencing has ended while there is no stream;
-///   - StatelessTakeover: what it waives, and who answers for an address, while the peer is absent.
+///   - StatelessTakeover: what it waives and whom it hears, while the peer is absent.
 struct Parts {
   Parts(NodeIdentity identity, const StoreImage& stored, std::vector<ClusterEvent> events, StreamReceiver::Route apply)
       : services{state, std::move(identity), stored, std::move(events)}, route{std::move(apply)} {}

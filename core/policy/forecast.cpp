@@ -121,6 +121,11 @@ Forecast forecast(const PolicyInput& input, std::size_t max_rounds, const std::s
   finish_pending(input.config, result.end);
   finish_trackers(input.config, result.end);
   for (auto& [id, node] : result.end.nodes) node.awaits_unfencing = false;  // that succeeds too
+  for (auto& [id, resource] : result.end.resources) {
+    for (auto& [node, place] : resource.on) {
+      if (place.hearing == Hearing::asking) place.hearing = Hearing::silent;
+    }
+  }
   for (std::size_t round = 0; round < max_rounds; ++round) {
     finish_waits(input.config, result.end);
     const Plan plan = make_plan({input.config, result.end, input.quorate, input.unsafe, false});
@@ -161,6 +166,11 @@ bool lose_node(const ClusterConfig& config, ClusterState& state, NodeId node) {
       known != nullptr && node_covered(config, *known, state) && !std::ranges::contains(unverified, node);
   if (covered || !cluster_options(config).stonith_enabled) {
     fence(state, node, BootId{lost.incarnation.boot});
+    if (cluster_options(config).stonith_enabled) return true;
+    for (const UnfencedService& service : unfenced_services(config)) {
+      if (takeover_fault(state, service.members, node) == nullptr) continue;
+      for (const ObjectId& id : service.members) state.resources[id].on[node].hearing = Hearing::answered;
+    }
     return true;
   }
   lost.membership = Membership::absent;
@@ -171,18 +181,37 @@ bool lose_node(const ClusterConfig& config, ClusterState& state, NodeId node) {
   return false;
 }
 
+bool survives_loss(const ClusterConfig& config, ClusterState& state, NodeId node) {
+  if (lose_node(config, state, node)) return true;
+  if (!is_stateless_pair(config)) return false;
+  suppose_silence(config, state, node);
+  return true;
+}
+
+const ServiceNote* takeover_fault(const ClusterState& state, const std::vector<ObjectId>& members, NodeId lost) {
+  for (const auto& [id, node] : state.nodes) {
+    if (id == lost || !node.fitness.readiness) continue;
+    for (const ServiceNote& fault : node.fitness.readiness->faults) {
+      if (fault.bars_takeover && std::ranges::contains(members, fault.resource)) return &fault;
+    }
+  }
+  return nullptr;
+}
+
 std::vector<ObjectId> suppose_silence(const ClusterConfig& config, ClusterState& state, NodeId lost) {
   std::vector<ObjectId> freed;
   const ClusterOptions options = cluster_options(config);
   for (const StatelessService& service : stateless_services(config)) {
-    if (is_partly_left_alone(config, options, service)) continue;
+    if (is_partly_left_alone(config, options, service.members) || takeover_fault(state, service.members, lost))
+      continue;
     for (const ObjectId& id : service.members) {
       ResourceOnNode& on = state.resources[id].on[lost];
       on.hearing = Hearing::silent;
-      on.waived = true;
+      on.waived = on.may_run.has_value();
       if (on.may_run && !std::ranges::contains(freed, outermost(config, id))) freed.push_back(outermost(config, id));
     }
   }
+  for (const ObjectId& id : stateless_clones(config)) state.resources[id].on[lost].waived = true;
   return freed;
 }
 

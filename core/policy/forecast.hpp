@@ -30,6 +30,13 @@ using ResourceAt = std::pair<ObjectId, NodeId>;
 /// covers it, or because fencing is switched off. False: nobody can tell, and what it may run is taken over by nobody.
 [[nodiscard]] bool lose_node(const ClusterConfig& config, ClusterState& state, NodeId node);
 
+/// As lose_node(), but also true for a stateless pair, which needs no evidence. Its services are then free to move.
+[[nodiscard]] bool survives_loss(const ClusterConfig& config, ClusterState& state, NodeId node);
+
+/// The survivor's readiness fault that keeps these resources from starting without evidence; null if it has none.
+[[nodiscard]] const ServiceNote* takeover_fault(const ClusterState& state, const std::vector<ObjectId>& members,
+                                                NodeId lost);
+
 /// After lose_node() has returned false: as if nobody answered for the addresses of stateless services (S26). Returns
 /// the services that may then leave the lost node.
 std::vector<ObjectId> suppose_silence(const ClusterConfig& config, ClusterState& state, NodeId lost);

@@ -212,8 +212,9 @@ std::optional<Choice> by_move(const Contest& contest) {
   std::vector<std::size_t> queue = contest.chain;
   for (std::size_t k = 0; k < queue.size(); ++k) {
     const Resource& one = board.resource(queue[k]);
-    if (const auto taker = taker_of(one); taker && contest.fit.nodes[*taker] && board.is_allowed(queue[k], *taker))
-      return contest.choose(*taker, Reason::taken_over, "{} has taken it over without fencing, and keeps it");
+    const auto keeper = keeper_of(board.picture, one);
+    if (keeper && contest.fit.nodes[keeper->node] && board.is_allowed(queue[k], keeper->node))
+      return Choice{keeper->node, keeper->why};
     const auto node = one.state->preferred ? board.picture.node_index(*one.state->preferred) : std::nullopt;
     if (node && contest.fit.nodes[*node] && (k < contest.chain.size() || board.is_allowed(queue[k], *node))) {
       if (one.state->preferred != one.actual->preferred)

@@ -8,6 +8,7 @@
 #include "core/model/config/fence_cover.hpp"
 #include "core/model/config/group_order.hpp"
 #include "core/model/config/rule.hpp"
+#include "core/model/config/stateless.hpp"
 #include "core/model/state/node_attributes.hpp"
 #include "core/policy/instances.hpp"
 
@@ -34,6 +35,7 @@ Picture::Picture(const PolicyInput& from) : input{from}, options{cluster_options
   if (options.stonith_enabled && duet::fencing_missing(input.config, input.state)) {
     const auto findings = fencing_findings(input.config, input.state);
     fencing_missing = Why{Reason::no_fencing, findings.empty() ? "no fence device" : findings.front().text};
+    stateless = stateless_primitives(input.config);
   }
   add_nodes();
   resolve_rules();

@@ -7,6 +7,7 @@
 #include <deque>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -134,6 +135,7 @@ class Picture {
   std::vector<ColocationEdge> colocations;
   std::vector<std::size_t> start_order;  ///< resources so that `first` comes before `then`
   std::optional<Why> fencing_missing;    ///< S18: why nothing may be started
+  std::set<ObjectId> stateless;          ///< the exceptions from that; empty if no fencing is missing
 
   [[nodiscard]] std::optional<std::size_t> node_index(NodeId id) const;
   /// For a resource with a home: the instance or role of the same primitive whose home is `node`.

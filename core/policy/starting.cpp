@@ -36,7 +36,7 @@ Claim claim_of_sibling(const Assessment& facts, const Resource& resource, std::s
     return is_known && place->second.probed && place->second.activity != Activity::unknown ? Claim::none
                                                                                            : Claim::unprobed;
   }
-  if (is_known && place->second.may_run && !node.state->evidence)
+  if (is_known && place->second.may_run && !place->second.waived && !node.state->evidence)
     return restarts_beside_lost_node(facts.picture, resource, n) ? Claim::none : Claim::unreachable;
   return node.state->membership == Membership::present && !node.state->evidence ? Claim::unreported : Claim::none;
 }
@@ -110,13 +110,15 @@ void find_start_blockers(Assessment& facts, std::size_t resource) {
     const auto set = [&](StartBlocker blocker, bool holds) {
       copy.start_blockers[static_cast<std::size_t>(blocker)] = holds;
     };
-    set(StartBlocker::no_fencing, picture.fencing_missing && !mutant::active("M37"));
+    set(StartBlocker::no_fencing,
+        picture.fencing_missing && !picture.stateless.contains(info.id()) && !mutant::active("M37"));
     set(StartBlocker::unsafe, !picture.input.unsafe.empty());
     set(StartBlocker::fork, picture.input.state.fork.has_value());
     set(StartBlocker::deletion, deleted);
     set(StartBlocker::clone_removal, uncloned);
-    // S6(ii): without quorum only a restart in place of what was nowhere else.
-    set(StartBlocker::no_quorum, picture.held_by_quorum() && !state.may_run && info.state->last_node != node.id);
+    // S6(ii): without quorum only a restart in place of what was nowhere else, and what is stateless (S26).
+    set(StartBlocker::no_quorum,
+        picture.held_by_quorum() && !state.may_run && info.state->last_node != node.id && !is_waived(*info.actual));
     set(StartBlocker::node_joining, !node.joined);
     set(StartBlocker::to_be_fenced, facts.nodes[n].to_be_fenced);
     const bool unprobed = !state.probed || state.activity == Activity::unknown;

@@ -15,6 +15,7 @@
 #include "core/model/text.hpp"
 #include "core/policy/dlm_demand.hpp"
 #include "core/policy/failure.hpp"
+#include "core/policy/takeover.hpp"
 
 namespace duet::policy {
 
@@ -283,6 +284,7 @@ class Assessor {
       const std::string& who = clone != nullptr && is_disabled(*clone) ? clone->id : by_group ? resource.group->id : id;
       nowhere(i, Reason::disabled, formatted("{} is disabled", who), formatted("duet resource enable {}", who));
     }
+    if (const auto why = reason_to_give_up(*resource.state)) nowhere(i, why->reason, why->text, {});
     if (resource.state->fatal) {
       nowhere(i, Reason::fatal, fatal_text(resource), formatted("duet resource cleanup {}", id));
     }

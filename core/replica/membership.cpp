@@ -244,7 +244,16 @@ void apply_evidence(ClusterState& state, const Evidence& evidence) {
   node.join_acks.clear();
   node.joined_at = 0;
   node.membership = Membership::absent;
+  // With fencing disabled the node only counts as down, so a takeover is still one when it returns (S26).
+  std::vector<ResourceOnNode*> takers;
+  for (auto& [id, resource] : state.resources) {
+    for (auto& [other, on] : resource.on) {
+      if (evidence.kind == EvidenceKind::fencing_disabled && other != evidence.node && on.took_over)
+        takers.push_back(&on);
+    }
+  }
   forget_boot(state, evidence.node);
+  for (ResourceOnNode* on : takers) on->took_over = true;
   give_up_moves(state, evidence.node);
   for (const ObjectId& id : evidence.left_running) {
     const auto resource = state.resources.find(id);

@@ -128,6 +128,12 @@ void StateWriter::install_snapshot(ClusterState snapshot) {
   edit() = std::move(snapshot);
 }
 
+bool StateWriter::set_split(NodeId node, SplitRecord split) {
+  if (read().node(node).split == split) return false;
+  edit().nodes[node].split = split;
+  return true;
+}
+
 void StateWriter::apply_join_report(NodeId node, const JoinReport& report) {
   duet::apply_join_report(edit(), node, report);
 }

@@ -88,7 +88,7 @@ void StateWriter::apply_order(const Order& order) {
     on.may_run = MayRun{state.node(order.node).incarnation.boot, order.id};
     for (auto& [node, place] : resource.on) {
       place.failback_due = false;
-      if (place.waived && place.may_run) on.took_over = true;
+      if (place.waived && !resource.cloned) on.took_over = true;
     }
   }
   on.pending = PendingOp{order.id, order.action, order.why};
@@ -139,6 +139,10 @@ bool StateWriter::set_waiver(const ObjectId& resource, NodeId absent, Hearing he
   on.hearing = hearing;
   on.waived = waived;
   return true;
+}
+
+void StateWriter::mark_taken_over(const ObjectId& resource, NodeId node) {
+  edit().resources.at(resource).on.at(node).took_over = true;
 }
 
 void StateWriter::prefer_node(const ClusterConfig& config, const MoveResource& request) {

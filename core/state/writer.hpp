@@ -53,6 +53,8 @@ class StateWriter {
   /// Records what a joining node knows of its donor until the snapshot arrives.
   void await_donor(NodeId donor, const Incarnation& incarnation);
   void install_snapshot(ClusterState snapshot);
+  /// Returns whether that was a change.
+  bool set_split(NodeId node, SplitRecord split);
   void apply_join_report(NodeId node, const JoinReport& report);
   /// True: every member has recorded the join, which is now complete.
   [[nodiscard]] bool acknowledge_join(NodeId sender, const JoinRecorded& recorded);
@@ -86,6 +88,7 @@ class StateWriter {
   void mark_caused_fencing(const ObjectId& resource, NodeId node);
   /// Only for a node that is absent without evidence. Returns whether anything has changed.
   bool set_waiver(const ObjectId& resource, NodeId absent, Hearing hearing, bool waived);
+  void mark_taken_over(const ObjectId& resource, NodeId node);
   /// The one-time preference of `resource move`.
   void prefer_node(const ClusterConfig& config, const MoveResource& request);
   void clean_up(const ClusterConfig& config, const CleanupResource& request);

@@ -36,7 +36,7 @@ void FarewellQuestion::connect_or_close() {
       ipc::ChannelHandlers{
           [this, frame = encode(request)] { static_cast<void>(channel_->send(frame)); },
           [this](const Bytes& frame) { receive(frame); },
-          [this](const std::string& why) { finish(fail(Errc::not_running, "duet-admind on this node: " + why)); }});
+          [this](const std::string& why) { finish(fail(Errc::disconnected, "duet-admind on this node: " + why)); }});
 }
 
 void FarewellQuestion::receive(const Bytes& frame) {

@@ -52,8 +52,8 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 	the fence device. It puts the address and the unit in one group; with *--on-both*, the unit runs on both nodes
 	instead. If a step fails, the completed steps are kept, and repeating the command resumes at the failed step.
 
-	*--stateless* sets *requires=nothing* on the group of *--vip*. The service then moves without waiting for the
-	fencing, and both nodes may run it during a network split.
+	*--stateless* sets *requires=nothing* on the group of *--vip*. The service then needs no fence device, starts on
+	a node that boots alone, and moves without fencing. Both nodes may run it during a network split.
 
 	With *--check-url*, *--wait* also waits until the check has passed on each node that runs the service.
 

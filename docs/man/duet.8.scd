@@ -297,7 +297,7 @@ A command refuses an option that it cannot honour; its *--help* lists those that
 	Run the service on both nodes, and move only the address.
 
 *--stateless*
-	Let the service start without fencing once nobody answers for its address.
+	Let the service start without fencing, and without a fence device, once nobody answers for its address.
 
 *--last-move*
 	Explain the resource's last move.

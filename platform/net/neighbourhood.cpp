@@ -75,12 +75,21 @@ class Neighbourhood::Inquiry {
     }
   }
 
-  void ask() {
-    if (fixed_) static_cast<void>(ask_for(*fixed_, true));  // without it a proxy counts as a holder, which is safe
+  void ask(bool as_client) {
     for (auto& [address, claimants] : asked_) {
-      if (auto sent = ask_for(address, held_.contains(address)); !sent) claimants = std::unexpected{sent.error()};
+      const auto sender = as_client ? sender_for(address) : std::nullopt;
+      const auto sent = sender ? ask_from(*sender, address) : ask_for(address, held_.contains(address));
+      if (!sent) claimants = std::unexpected{sent.error()};
       listen();  // the answers to many questions would overflow the socket
     }
+  }
+
+  /// Returns whether it has asked. Without an answer a proxy counts as a holder, which is safe.
+  bool ask_for_proxies() {
+    const auto is_claimed = [this](const auto& item) {
+      return !claimants_of(item.first).value_or(std::set<MacAddress>{}).empty();
+    };
+    return fixed_ && std::ranges::any_of(asked_, is_claimed) && ask_for(*fixed_, true);
   }
 
   void listen() {
@@ -101,13 +110,31 @@ class Neighbourhood::Inquiry {
   }
 
  private:
+  /// The oldest address is the least likely to be a floating one. The kernel lists it first, but last for IPv6.
+  [[nodiscard]] std::optional<IpAddress> sender_for(const IpAddress& address) const {
+    std::optional<IpAddress> sender;
+    for (const Address& own : network_.addresses) {
+      if (own.link_index != link_.index || own.tentative || own.address == address) continue;
+      if (own.address->same_network(address, own.prefix) && (!sender || address.family() == Family::ipv6))
+        sender = own.address;
+    }
+    return sender;
+  }
+
+  Result<void> ask_from(const IpAddress& sender, const IpAddress& address) {
+    if (address.family() == Family::ipv4)
+      return segment_.socket.send(broadcast_mac, encode_arp({ArpOperation::request, link_.mac, sender, {}, address}));
+    return segment_.socket.send(group_mac(solicited_node_group(address)),
+                                encode_solicitation(sender, link_.mac, address));
+  }
+
   /// The answer to an IPv6 probe goes to all nodes, and would take an address that is in use here away from us.
   Result<void> ask_for(const IpAddress& address, bool is_held) {
     PacketSocket& socket = segment_.socket;
     if (address.family() == Family::ipv4) return socket.send(broadcast_mac, encode_arp(arp_probe(link_.mac, address)));
-    if (is_held && !fixed_) return fail(Errc::backend, link_.name + " has no other IPv6 address to ask from");
-    return socket.send(group_mac(solicited_node_group(address)),
-                       is_held ? encode_solicitation(*fixed_, link_.mac, address) : encode_probe_solicitation(address));
+    if (!is_held) return socket.send(group_mac(solicited_node_group(address)), encode_probe_solicitation(address));
+    if (!fixed_) return fail(Errc::backend, link_.name + " has no other IPv6 address to ask from");
+    return ask_from(*fixed_, address);
   }
 
   void note(const Claim& claim) {
@@ -175,8 +202,7 @@ std::vector<Neighbourhood::Claimants> Neighbourhood::probe(const Network& networ
     inquiry.prepare();
     sockets.push_back({inquiry.fd(), POLLIN, 0});
   }
-  for (int round = 0; round < probing.count && !inquiries.empty(); ++round) {
-    for (auto& [segment, inquiry] : inquiries) inquiry.ask();
+  const auto listen = [&] {
     const Instant end = boot_now() + probing.interval;
     // The last look comes after the end: what has arrived while this process was held up counts, too.
     for (Duration rest = probing.interval; rest > 0ns;) {
@@ -185,7 +211,15 @@ std::vector<Neighbourhood::Claimants> Neighbourhood::probe(const Network& networ
       rest = end - boot_now();
       for (auto& [segment, inquiry] : inquiries) inquiry.listen();
     }
+  };
+  for (int round = 0; round < probing.count && !inquiries.empty(); ++round) {
+    for (auto& [segment, inquiry] : inquiries) inquiry.ask(probing.begins_as_client && round == 0);
+    listen();
   }
+  bool has_asked = false;
+  for (auto& [segment, inquiry] : inquiries)
+    has_asked = (probing.finds_proxies && inquiry.ask_for_proxies()) || has_asked;
+  if (has_asked) listen();
   for (const auto& [i, inquiry] : inquiry_of) answers[i] = inquiry->claimants_of(questions[i].address);
   return answers;
 }

@@ -31,6 +31,10 @@ struct Probing {
   int count = 3;
   Duration interval = 20ms;
   bool counts_probes = true;  ///< false: only a host that has the address counts, not one that probes for it
+  /// The first round asks as a client does, from an address of this machine in the same network. Anti-spoofing filters
+  /// drop a probe, which has no sender. But routers with proxy ARP answer only such a question.
+  bool begins_as_client = false;
+  bool finds_proxies = true;
 };
 
 /// Keeps one packet socket for each link and address family, because the kernel needs up to 20 ms to close one. Needs

@@ -6,11 +6,13 @@
 #include <linux/if_addr.h>
 #include <linux/if_arp.h>
 #include <linux/if_link.h>
+#include <linux/neighbour.h>
 #include <linux/netlink.h>
 #include <linux/rtnetlink.h>
 #include <sys/socket.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <cstring>
 #include <map>
 
@@ -84,6 +86,13 @@ MacAddress mac_of_number(std::uint64_t number) {
   return mac;
 }
 
+std::set<MacAddress> macs_in(std::string_view numbers) {
+  std::set<MacAddress> macs;
+  for (const std::string& word : split_at_blanks(numbers))
+    macs.insert(mac_of_number(std::strtoull(word.c_str(), nullptr, 16)));
+  return macs;
+}
+
 const Link* Network::find_link(int index) const {
   const auto at = std::find_if(links.begin(), links.end(), [index](const Link& link) { return link.index == index; });
   return at == links.end() ? nullptr : &*at;
@@ -104,6 +113,7 @@ std::optional<Link> parse_link(ByteView payload) {
   link.carrier = link.up && (body->ifi_flags & IFF_LOWER_UP) != 0;
   link.loopback = (body->ifi_flags & IFF_LOOPBACK) != 0;
   link.ethernet = body->ifi_type == ARPHRD_ETHER;
+  link.in_bond = (body->ifi_flags & IFF_SLAVE) != 0;
   link.resolves = (body->ifi_flags & IFF_NOARP) == 0;
   const auto attributes = split_attributes(behind<ifinfomsg>(payload));
   if (!attributes) return std::nullopt;
@@ -213,6 +223,13 @@ Result<void> set_link_up(NetlinkSocket& netlink, int link_index) {
   return netlink.execute(request, "set interface up");
 }
 
+Result<void> remove_link(NetlinkSocket& netlink, int link_index) {
+  ifinfomsg body{};
+  body.ifi_index = link_index;
+  NetlinkMessage request{RTM_DELLINK, NLM_F_REQUEST | NLM_F_ACK, view_of(body)};
+  return netlink.execute(request, "remove interface");
+}
+
 Result<int> find_route(NetlinkSocket& netlink, const IpAddress& address) {
   rtmsg body{};
   body.rtm_family = address.family() == Family::ipv4 ? AF_INET : AF_INET6;
@@ -255,6 +272,32 @@ Result<std::vector<Route>> read_routes(const std::function<bool(const Route&)>& 
       request, "list routes", [&] { routes.clear(); }, take));
   if (!whole) return fail(Errc::malformed, "list routes", "an entry cannot be read");
   return routes;
+}
+
+Result<std::vector<Neighbour>> read_neighbours() {
+  auto netlink = DUET_TRY(NetlinkSocket::open());
+  std::vector<Neighbour> neighbours;
+  const auto take = [&](const NetlinkView& view) {
+    const auto body = read_body<ndmsg>(view.payload);
+    const auto attributes = split_attributes(behind<ndmsg>(view.payload));
+    // Entries of groups have the state NOARP.
+    if (view.type != RTM_NEWNEIGH || !body || !attributes || (body->ndm_state & NUD_NOARP) != 0) return;
+    std::optional<IpAddress> address;
+    std::optional<MacAddress> mac;
+    nda_cacheinfo ages{};
+    for (const NetlinkAttribute& attribute : *attributes) {
+      if (attribute.type == NDA_DST) address = IpAddress::from_bytes(attribute.value);
+      if (attribute.type == NDA_LLADDR) mac = read_body<MacAddress>(attribute.value);
+      if (attribute.type == NDA_CACHEINFO) ages = read_body<nda_cacheinfo>(attribute.value).value_or(ages);
+    }
+    if (address && mac) neighbours.push_back({body->ndm_ifindex, *address, *mac, ages.ndm_confirmed});
+  };
+  const ndmsg all{};
+  NetlinkMessage request{RTM_GETNEIGH, NLM_F_REQUEST | NLM_F_DUMP, view_of(all)};
+  DUET_TRY(netlink.dump(
+      request, "list neighbours", [&] { neighbours.clear(); }, take));
+  std::ranges::stable_sort(neighbours, {}, &Neighbour::confirmed_ago);
+  return neighbours;
 }
 
 std::vector<Address> oldest_first(const std::vector<Address>& addresses, std::size_t room) {

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -23,6 +24,8 @@ using MacAddress = std::array<std::uint8_t, 6>;
 /// The 48 bits as a number, for messages, and back.
 [[nodiscard]] std::uint64_t to_number(const MacAddress& mac);
 [[nodiscard]] MacAddress mac_of_number(std::uint64_t number);
+/// Of such numbers in hexadecimal, between blanks.
+[[nodiscard]] std::set<MacAddress> macs_in(std::string_view numbers);
 
 struct Link {
   int index = 0;  ///< > 0, unique in the namespace until the link is deleted
@@ -34,6 +37,7 @@ struct Link {
   bool resolves = false;  ///< uses ARP or neighbour discovery (no IFF_NOARP)
   MacAddress mac{};       ///< zero if not `ethernet`
   std::uint32_t mtu = 0;  ///< bytes
+  bool in_bond = false;
   [[nodiscard]] bool usable() const { return up && carrier; }
 };
 
@@ -84,6 +88,9 @@ struct NewAddress {
 /// `ip link set NAME up`.
 [[nodiscard]] Result<void> set_link_up(NetlinkSocket& netlink, int link_index);
 
+/// `ip link delete NAME`.
+[[nodiscard]] Result<void> remove_link(NetlinkSocket& netlink, int link_index);
+
 /// Index of the interface out of which the routes lead to `address`. Errors: backend (there is no route), as above.
 [[nodiscard]] Result<int> find_route(NetlinkSocket& netlink, const IpAddress& address);
 
@@ -95,6 +102,16 @@ struct Route {
 
 /// The IPv4 and IPv6 routes of all tables for which `wanted` is true.
 [[nodiscard]] Result<std::vector<Route>> read_routes(const std::function<bool(const Route&)>& wanted);
+
+struct Neighbour {
+  int link_index = 0;
+  IpAddress address;
+  MacAddress mac{};
+  std::uint32_t confirmed_ago = 0;  ///< in the kernel's ticks
+};
+
+/// The entries of the kernel's ARP and neighbour tables that have a hardware address, the latest confirmed first.
+[[nodiscard]] Result<std::vector<Neighbour>> read_neighbours();
 
 /// For a caller that has room for only so many. If there are more, the oldest address of each interface and family
 /// comes first, then the second one, so that floating addresses do not displace a machine's own. Pure.

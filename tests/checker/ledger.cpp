@@ -151,7 +151,7 @@ class BrokenStore final : public Checker {
 
 class StaleBoot final : public Checker {
  public:
-  StaleBoot() : Checker{"S3e"} {}
+  explicit StaleBoot(const ClusterModel& model) : Checker{"S3e"}, model_{model} {}
 
   void on(Duration now, const TraceEvent& event) override {
     const NodeNumber other = event.node == 1 ? 2 : 1;
@@ -162,11 +162,15 @@ class StaleBoot final : public Checker {
     if (event.kind != TraceKind::op_begin || !acquires(event)) return;
     evaluated();
     if (entitled_[event.node] == event.boot) return;
+    const bool is_stateless =
+        event.get("action") == "start" && model_.is_stateless(event.node, std::string{event.get("resource")});
+    if (is_stateless && model_.is_on_its_own(event.node)) return;  // S26 judges it
     violated(now, formatted("n{} starts {} in a boot that has not seen n{} nor proved that it is down", event.node,
                             event.get("resource"), other));
   }
 
  private:
+  const ClusterModel& model_;
   std::map<NodeNumber, std::string> entitled_;  ///< boot
 };
 
@@ -289,7 +293,7 @@ void add_ledger_checkers(Checkers& all, const ClusterModel& model) {
   all.push_back(std::make_unique<DurableFirst>(model));
   all.push_back(std::make_unique<MarkFirst>());
   all.push_back(std::make_unique<BrokenStore>(model));
-  all.push_back(std::make_unique<StaleBoot>());
+  all.push_back(std::make_unique<StaleBoot>(model));
   all.push_back(std::make_unique<RenewedLeave>(model));
   all.push_back(std::make_unique<OneGoesAlone>(model));
 }

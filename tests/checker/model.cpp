@@ -153,10 +153,12 @@ void ClusterModel::follow_clones(const TraceEvent& durable) {
 
 void ClusterModel::follow_takeovers(const TraceEvent& event) {
   for (const std::string& service : split(event.get("stateless"), ';')) {
-    const std::vector<std::string> sides = split(service, '>');
-    for (std::string& member : split(sides.front(), ','))
-      stateless_[{std::string{event.get("hash")}, std::move(member)}] = split(sides.back(), ',');
+    const std::size_t arrow = service.find('>');
+    for (std::string& member : split(service.substr(0, arrow), ','))
+      stateless_[{std::string{event.get("hash")}, std::move(member)}] = split(service.substr(arrow + 1), ',');
   }
+  for (std::string& id : split(event.get("stateless_clones"), ','))
+    stateless_clones_.emplace(event.get("hash"), std::move(id));
   if (stateless_.empty() || event.kind != TraceKind::op_begin || event.get("action") != "start") return;
   const std::string resource{event.get("resource")};
   if (may_take_over(event.node, resource)) taken_over_.insert(resource);
@@ -175,12 +177,32 @@ bool ClusterModel::is_beside_unfenced(NodeNumber id) const {
   return !node(id).view.contains(other) && std::ranges::any_of(recorded(id, other), may_run);
 }
 
+bool ClusterModel::has_witnessed_loss(NodeNumber id) const {
+  return node(id).lost_peer && node(id).quorate;
+}
+
+bool ClusterModel::is_on_its_own(NodeNumber id) const {
+  constexpr Duration daemon_patience = 30s;
+  const NodeModel& one = node(id);
+  if (one.view != std::set{id}) return false;
+  if (one.sees_machine) return now_ - std::max(one.with_peer_until, one.daemon_changed) >= daemon_patience;
+  return one.waits_for_all || (!one.lost_peer && !one.daemon_met_peer) || !one.has_met_peer;
+}
+
+bool ClusterModel::is_stateless(NodeNumber id, const std::string& resource) const {
+  return std::ranges::any_of(in_force(now_, id), [&](const std::string& hash) {
+    return stateless_.contains({hash, resource}) || stateless_clones_.contains({hash, resource});
+  });
+}
+
 bool ClusterModel::may_take_over(NodeNumber id, const std::string& resource) const {
-  return stateless_addresses(id, resource) != nullptr && node(id).lost_peer && node(id).quorate &&
-         is_beside_unfenced(id);
+  const bool is_listed =
+      stateless_addresses(id, resource) != nullptr || stateless_clones_.contains({node(id).disk.committed, resource});
+  return is_listed && (has_witnessed_loss(id) || is_on_its_own(id)) && is_beside_unfenced(id);
 }
 
 void ClusterModel::on(Duration now, const TraceEvent& event) {
+  now_ = now;
   if (event.kind == TraceKind::fault && event.get("fault") == "lie")
     lied_about_.insert(std::string{event.get("about")});
   if (event.kind == TraceKind::op_begin || event.kind == TraceKind::commit_durable || event.kind == TraceKind::config)
@@ -222,6 +244,7 @@ void ClusterModel::on(Duration now, const TraceEvent& event) {
       if (event.get("process") != "duetd") return;
       node.daemon = event.kind == TraceKind::proc_start;
       node.daemon_changed = now;
+      node.daemon_met_peer = false;
       node.joined.clear();
       node.greeted.clear();
       node.end_view(now);
@@ -248,8 +271,10 @@ void ClusterModel::on_view(Duration now, NodeModel& node, const TraceEvent& even
     const bool quorate = event.get("quorate") == "yes";
     if (quorate != node.quorate) node.quorate_changed = now;
     node.quorate = quorate;
+    node.waits_for_all = event.get("waits_for_all") == "yes";
   }
   const bool lacks_machine = event.text.contains("corosync") && split(event.get("corosync"), ',').size() < 2;
+  if (event.text.contains("corosync")) node.sees_machine = !lacks_machine;
   if (lacks_machine || event.get("reason") == "node_down") node.lost_peer = node.has_met_peer;
   if (!event.text.contains("members")) return;
   node.end_view(now);
@@ -286,7 +311,7 @@ void ClusterModel::on_join(NodeModel& node, const TraceEvent& event) {
   node.assumed.erase(boot_key(member, boot));
   node.evidence.erase(boot_key(member, boot));  // it is back: what was true of it (E5) is over
   if (node.view.size() > 1) {
-    node.has_met_peer = true;
+    node.has_met_peer = node.daemon_met_peer = true;
     node.lost_peer = false;
   }
   if (member != event.node) return;

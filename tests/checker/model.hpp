@@ -91,6 +91,9 @@ struct NodeModel {
   std::map<NodeNumber, std::string> noted;  ///< member -> boot whose hello it has written down last
   bool has_met_peer = false;                ///< it has completed a join with the other node in this boot
   bool lost_peer = false;                   ///< and corosync has lost that machine since the last join
+  bool daemon_met_peer = false;             ///< as `has_met_peer`, of the present duetd
+  bool sees_machine = false;                ///< corosync has the other one
+  bool waits_for_all = false;
   DiskModel disk;
 
   void end_view(Duration now) {
@@ -128,6 +131,12 @@ class ClusterModel {
   [[nodiscard]] const std::vector<std::string>* stateless_addresses(NodeNumber id, const std::string& resource) const;
   /// The node is alone, and has no evidence against a boot of the other one that it has recorded.
   [[nodiscard]] bool is_beside_unfenced(NodeNumber id) const;
+  /// It has quorum, and has seen corosync lose the peer with which it had joined.
+  [[nodiscard]] bool has_witnessed_loss(NodeNumber id) const;
+  /// It has a corosync, and has not seen the peer since its start, or has missed the peer's duetd for 30 s.
+  [[nodiscard]] bool is_on_its_own(NodeNumber id) const;
+  /// A member of a stateless service or a stateless clone, by any configuration in force.
+  [[nodiscard]] bool is_stateless(NodeNumber id, const std::string& resource) const;
   /// S26: the node may start the resource without evidence, if nobody answers for its addresses.
   [[nodiscard]] bool may_take_over(NodeNumber id, const std::string& resource) const;
   /// From such a start until the next one that needs no such leave. Only then may both nodes run the resource.
@@ -153,7 +162,9 @@ class ClusterModel {
   std::set<std::string> promoted_once_;
   /// By the hash of a configuration and a member of a stateless service: its addresses.
   std::map<std::pair<std::string, std::string>, std::vector<std::string>> stateless_;
+  std::set<std::pair<std::string, std::string>> stateless_clones_;  ///< with the hash, too
   std::set<std::string> taken_over_;
+  Duration now_{0};
 };
 
 }  // namespace duet::checker

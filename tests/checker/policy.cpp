@@ -260,7 +260,7 @@ class ProvenFencing final : public Checker {
       if (without.empty()) break;
     }
     evaluated();
-    if (without.empty()) return;
+    if (without.empty() || model_.is_stateless(event.node, std::string{event.get("resource")})) return;
     violated(now, formatted("n{} starts {}, and no fence device that covers n{} has ever answered", event.node,
                             event.get("resource"), without));
   }

@@ -92,8 +92,10 @@ class Standing final : public Checker {
     const bool in_place = !ran_.insert(formatted("{}/{}", event.get("resource"), event.boot)).second;
     // With both in the view corosync is quorate, whether its other connection has told it yet or not.
     const bool stands = self.view.size() == 2 || (self.quorate && !self.view.empty());
-    // Only a node with corosync and quorum may take a stateless service over (S26).
-    if (stands && model_.may_take_over(event.node, std::string{event.get("resource")})) return;
+    // Only a node with corosync may take a stateless service over: with quorum, or if it has started alone (S26).
+    if ((stands || model_.is_on_its_own(event.node)) &&
+        model_.may_take_over(event.node, std::string{event.get("resource")}))
+      return;
     if (event.get("mode") == "inplace" && !in_place && !alone_by_evidence(event)) {
       violated(now,
                formatted("n{} starts {} as if in place, but it never ran there", event.node, event.get("resource")));

@@ -45,11 +45,41 @@ TEST_CASE("S26: only a stateless service, and only after a witnessed loss, needs
   check_limit(id, before + loses_peer + "10.5 n1/a view members=@ ring=5\n" + start, "1", "1,2");
 }
 
-TEST_CASE("S26: a node that has booted alone has no such leave", "[checker][S26]") {
-  check_limit("S1b",
-              stateless_pair() + "@\n10 n1/a view corosync=1 quorate=yes\n10 n1/a view members=1 ring=4\n" +
-                  hears_silence + takes_address,
-              "9 n2/b pause", "9 n1/a boot");
+TEST_CASE("S26: a node that has booted alone may start only a stateless service", "[checker][S26]") {
+  const auto alone = [](const std::string& services, const std::string& machines) {
+    return stateless_pair(services) + "7 n1/c boot\n7 n1/c proc_start process=duetd\n8 n1/c view corosync=" + machines +
+           " quorate=no waits_for_all=yes\n8 n1/c view members=1 ring=4\n";
+  };
+  const std::string silence = "11 n1/c decision rule=address_heard resource=ip what=silent\n";
+  const std::string start = " n1/c op_begin resource=ip action=start op=3.1.1 mode=inplace\n";
+  for (const char* id : {"S1b", "S3e", "S6"}) {
+    CAPTURE(id);
+    check_limit(id, alone("@", "1") + silence + "12" + start, "ip>ip;", "other>other;");
+    check_limit(id, alone("ip>ip;", "1,2") + "@" + start, "37", "36.9");
+  }
+  check_limit(
+      "S26",
+      alone("ip>ip;", "1") + "@ n1/c decision rule=address_heard resource=ip what=silent\n" + silence + "12" + start,
+      "10", "10.1");
+}
+
+TEST_CASE("S26: the peer's answer stops counting without its duet-admind and a fencing", "[checker][S26]") {
+  const auto trace = [](const std::string& asked, const std::string& answer, const std::string& fencing,
+                        const std::string& who) {
+    return stateless_pair("ip>ip; devices=d:1,2") + loses_peer + "10 n1/a fence_done result=" + fencing +
+           "\n10.1 n1/a decision rule=admind_asked\n10.2 n1/a decision rule=admind_heard\n" + asked +
+           " n1/a decision rule=admind_asked\n11.2 n1/a decision rule=" + answer +
+           "\n11.5 n1/a decision rule=address_heard resource=ip what=" + who + "\n" + takes_address;
+  };
+  check_limit("S26", trace("@", "other", "failed", "peer"), "11", "11.1");
+  check_limit("S26", trace("11", "@", "failed", "peer"), "other", "admind_heard");
+  check_limit("S26", trace("11", "other", "@", "peer"), "failed", "pending");
+  check_limit("S26", trace("11", "other", "failed", "@"), "peer", "answered");
+}
+
+TEST_CASE("S26: only what is stateless starts without a fence device", "[checker][S26]") {
+  check_limit("S18", stateless_pair("@ nodes=1,2 index=2") + takes_address, "ip>ip;", "other>other;");
+  check_limit("S18", stateless_pair("other>other; stateless_clones=@ nodes=1,2 index=2") + takes_address, "ip", "web");
 }
 
 TEST_CASE("S26: the leave to run twice ends with the next ordinary start", "[checker][S26]") {

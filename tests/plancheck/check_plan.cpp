@@ -63,6 +63,7 @@ class PlacementCheck {
     const ResourceOnNode* there = picture_.input.state.find(instance.id(), picture_.nodes[other].id);
     if (picture_.nodes[other].live || picture_.nodes[other].state->evidence || there == nullptr || !there->may_run)
       return {};
+    if (there->waived) return {};  // S26
     if (!there->sibling_ran) return "it did not run at the loss";
     const AgentRef& agent = instance.primitive->agent;
     if (agent.standard == "ocf" && agent_kind(agent) == AgentKind::other) return "its agent is unknown";

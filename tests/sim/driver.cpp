@@ -353,7 +353,7 @@ void Driver::perform_one(const CancelWaitForAll&) {
   in_process(node_.rng.between(1ms, 30ms), [this] { node_.world().corosync.cancel_wait_for_all(node_.index()); });
 }
 
-/// No cut stops the question, because the two duet-admind may have a path that corosync lacks.
+/// A cut need not stop the question, because the two duet-admind may have a path that corosync lacks.
 void Driver::perform_one(const AskForFarewell& command) {
   const Plan& plan = node_.world().plan;
   const auto answer = [this, self = weak_from_this(), question = command.question](const Bytes& record, Duration way) {
@@ -362,6 +362,10 @@ void Driver::perform_one(const AskForFarewell& command) {
     if (!self.expired()) in_process(way, [this, answered] { feed(answered); });
   };
   SimNode& peer = node_.world().node(1 - node_.index());
+  if (node_.misses_peers_admind()) {
+    const FarewellAnswered in_vain{command.question, fail(Errc::timeout, "no answer")};
+    return in_process(5s, [this, in_vain] { feed(in_vain); });
+  }
   if (plan.option("admind_ms") == 0 || !peer.booted()) return answer({}, 1ms);
   Rng& rng = node_.admin_channel;
   const bool is_lossy = plan.option("admind_lossy") != 0;

@@ -119,7 +119,7 @@ void SimExec::handle(const AskForAddresses& ask) {
   machine_.in_boot(70ms, [this, ask, connection = connection_] {
     AddressesHeard heard{ask.question, {}};
     for (const FloatingAddress& one : ask.addresses)
-      heard.addresses.push_back({one.resource, machine_.ask_network(one.resource), {}});
+      heard.addresses.push_back(machine_.ask_network(one.resource, ask.of_neighbours));
     if (connection == connection_) reply(heard);
   });
 }

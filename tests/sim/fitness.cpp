@@ -8,6 +8,8 @@ namespace duet::sim {
 
 Fitness fitness_of_executor(SimNode& node) {
   Fitness fitness{.sbd = node.world().sbd.report(node.index())};
+  if (node.world().plan.option("stateless") != 0 || node.world().plan.option("stonith") == 0)
+    fitness.addresses.hardware = {node.id().get()};
   for (const AgentFault& fault : node.agent_faults) {
     if (fault.kind == AgentFault::Kind::not_started && node.world().scheduler.now() < fault.until)
       fitness.add({Ability::execute, "no agent can be launched"});

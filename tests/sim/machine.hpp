@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 
+#include "core/message/exec.hpp"
 #include "core/model/state/state.hpp"
 #include "core/trace/trace.hpp"
 #include "tests/sim/scheduler.hpp"
@@ -30,7 +31,7 @@ class Machine {
   [[nodiscard]] virtual bool send_to_peer(const std::string& resource, const std::string& boot,
                                           const std::function<void()>& release) = 0;
   /// What a question for the address of this resource would bring now.
-  [[nodiscard]] virtual Hearing ask_network(const std::string& resource) = 0;
+  [[nodiscard]] virtual AddressHeard ask_network(const std::string& resource, bool of_neighbours) = 0;
   /// CLOCK_BOOTTIME of this boot.
   [[nodiscard]] virtual Instant clock() const = 0;
   [[nodiscard]] virtual std::string boot_id() const = 0;

@@ -61,11 +61,25 @@ std::string SimNode::peer_boot() {
 }
 
 /// With the option service_net, the addresses are on corosync's network (1), where n1 also loses its carrier (2).
-Hearing SimNode::ask_network(const std::string& resource) {
-  const bool is_cut = world_.plan.option("service_net") != 0 && !(world_.corosync.path(0) && world_.corosync.path(1));
-  if (is_cut) return world_.plan.option("service_net") == 2 && index_ == 0 ? Hearing::unsent : Hearing::silent;
+bool SimNode::is_split() {
+  return !(world_.corosync.path(0) && world_.corosync.path(1));
+}
+
+/// service_net says what a cut of corosync's link cuts too. 0: nothing. 1: the service network, between the nodes.
+/// 2: the cable of n1. 3: all packets of n1. 4: all but ARP between the nodes.
+AddressHeard SimNode::ask_network(const std::string& resource, bool of_neighbours) {
+  const std::int64_t cut = is_split() ? world_.plan.option("service_net") : 0;
+  if (cut == 2 && index_ == 0) return {resource, Hearing::unsent, {}, InterfaceFault::no_carrier};
+  if (of_neighbours) return {resource, cut == 3 && index_ == 0 ? Hearing::silent : Hearing::answered, {}};
   SimNode& peer = world_.node(1 - index_);
-  return peer.booted() && !peer.paused() && peer.exec()->is_up(resource) ? Hearing::answered : Hearing::silent;
+  const bool has_kernel = peer.booted() && (!peer.paused() || world_.plan.option("paused_kernel_answers") != 0);
+  if ((cut != 0 && cut != 4) || !has_kernel || !peer.exec()->is_up(resource)) return {resource, Hearing::silent, {}};
+  return {resource, Hearing::answered, {}, InterfaceFault::none, {peer.id().get()}};
+}
+
+bool SimNode::misses_peers_admind() {
+  const bool is_frozen = world_.plan.option("paused_kernel_answers") != 0 && world_.node(1 - index_).paused();
+  return is_frozen || (world_.plan.option("service_net") != 0 && is_split());
 }
 
 bool SimNode::send_to_peer(const std::string& resource, const std::string& boot, const std::function<void()>& release) {

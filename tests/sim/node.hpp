@@ -50,7 +50,9 @@ class SimNode final : public Machine {
   void reboot(const std::string& why) override;
   void rely_on_sbd(bool relied_on) override;
   [[nodiscard]] std::string peer_boot() override;
-  [[nodiscard]] Hearing ask_network(const std::string& resource) override;
+  [[nodiscard]] AddressHeard ask_network(const std::string& resource, bool of_neighbours) override;
+  [[nodiscard]] bool is_split();
+  [[nodiscard]] bool misses_peers_admind();
   [[nodiscard]] bool send_to_peer(const std::string& resource, const std::string& boot,
                                   const std::function<void()>& release) override;
   [[nodiscard]] Instant clock() const override;

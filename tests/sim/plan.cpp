@@ -131,8 +131,8 @@ void draw_further(Plan& plan) {
   // So many of the first resources are addresses of Duet's agent, which start and stop together in the group.
   Rng addresses{plan.seed, "addresses"};
   o["addresses"] = addresses.chance(1, 3) ? addresses.range(2, 4) : 0;
-  o["stateless"] = o["service_net"] = 0;  // see with_stateless()
-  o["turns"] = 0;                         // see with_turns()
+  o["stateless"] = o["service_net"] = o["paused_kernel_answers"] = 0;  // see with_stateless()
+  o["turns"] = 0;                                                      // see with_turns()
   draw_faults(plan, rng, o["further"], &FaultKind::further);
   draw_steps(plan, rng, "word", o["words"]);
 }
@@ -677,6 +677,23 @@ Plan with_stateless(Plan plan) {
     if (rng.chance(1, 3)) add("command", node, at - rng.between(1ms, plan.ms("agent_ms") * 3), 0ms, "move s " + node);
     if (rng.chance(1, 3)) add("kill-duetd", node, at + rng.between(0ms, length), 200ms);
     if (rng.chance(1, 3)) add("resource-dies", node, at + rng.between(0ms, length), 1ms);
+  }
+  Rng more{plan.seed, "stateless network"};
+  if (more.chance(2, 5)) plan.options["service_net"] = more.range(3, 4);
+  plan.options["paused_kernel_answers"] = more.range(0, 1);
+  // A node that boots alone, beside a peer that is off or cut off, and a freeze that no device ends.
+  const Duration at = std::chrono::floor<milliseconds>(more.between(safety_begin + 5s, safety_end(plan) - 60s));
+  const std::string node = draw_target("node", more);
+  const auto add = [&](const char* kind, const std::string& target, Duration length) {
+    plan.faults.push_back({kind, target, at, length, more.below(1000000), {}});
+  };
+  const std::int64_t kind = more.range(0, 3);
+  if (kind == 1 || kind == 2) add("power-loss", node, 2s);
+  if (kind == 1) add("power-loss", node == "n1" ? "n2" : "n1", 40s);
+  if (kind == 2) add("cut-link", "link", 40s);
+  if (kind == 3) add("freeze", node, 40s);
+  for (const char* each : {"n1", "n2"}) {
+    if (kind != 0) add("fence-net-cut", each, 45s);
   }
   return in_order(std::move(plan));
 }

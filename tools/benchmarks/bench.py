@@ -86,6 +86,12 @@ class FastDuetPair(DuetPair):
         self.lab.node("server1").run([self.tool, "cluster", "config", "update", "totem", "token=fast"])
 
 
+class StatelessDuetPair(DuetPair):
+    """Duet without a fence device, as `duet init --stateless` sets it up. It has only keepalived's rows."""
+
+    name = "duet-stateless"
+
+
 class ReleasedDuetPair(DuetPair):
     """The last release. Its figures show whether a row has become worse."""
 

@@ -14,7 +14,7 @@ from lab.node import Node
 from lab.settings import PREFIX, VIP, LabError
 from lab.watch import Seen, Watch
 
-from .bench import CHECK, Bench
+from .bench import CHECK, Bench, StatelessDuetPair
 from .everyday_faults import CONFIG, FAULTS, Fault, Scene
 from .keepalived_bench import CONF
 
@@ -48,13 +48,18 @@ _INSTANCE = """    unicast_peer {{
 _KEEP_RESTARTING = "[Unit]\nStartLimitIntervalSec=0\n[Service]\nRestart=always\n"
 
 
+def is_stateless(bench: Bench) -> bool:
+    """Whether the pair is Duet's without a fence device."""
+    return isinstance(bench.pair, StatelessDuetPair)
+
+
 def _set_up(bench: Bench, journal: Journal, build_dir: str) -> None:
     first, second = bench.lab.nodes.values()
     if bench.pair.tool == "duet":
         bench.lab.up(journal, build_dir=build_dir, cluster=False, enable=False, files=example.files())
+        fencing = "--stateless" if is_stateless(bench) else "--fence-map=server1:Node1;server4:Node4"
         bench.tool(first.name, "init", "Pair", second.name, f"--token={second.sh('duet token')}",
-                   "--fence-map=server1:Node1;server4:Node4", f"--vip={VIP}/{PREFIX}", "--service=haproxy",
-                   f"--check-url={_URL}", "--on-both", "--wait")
+                   fencing, f"--vip={VIP}/{PREFIX}", "--service=haproxy", f"--check-url={_URL}", "--on-both", "--wait")
         return
     bench.lab.up(journal, "keepalived", cluster=False, files=example.files())
     for priority, node, peer in ((101, first, second), (100, second, first)):
@@ -161,7 +166,7 @@ def _measure(bench: Bench, fault: Fault, row: str, phase: float) -> None:
         seen = watch.stop()
     if seen.both:
         bench.remark(row, "address on both nodes")
-    if is_duet:
+    if is_duet and not is_stateless(bench):
         seen.check_exclusive()
     note_outage(bench, row, seen, returned)
     if is_duet and not returned:

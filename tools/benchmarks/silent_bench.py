@@ -15,7 +15,7 @@ from lab.watch import Watch
 
 from . import hosts_bench
 from .bench import Bench
-from .everyday_bench import FAILED, await_advertisement, note_outage, returns
+from .everyday_bench import FAILED, await_advertisement, is_stateless, note_outage, returns
 
 STATELESS = "requires=nothing"
 
@@ -58,11 +58,16 @@ FAULTS = {"dropped": Loss("dropped packets, carrier up", _drop_packets),
           "dead_fence_host": Loss("dropped packets, dead fence host", _drop_without_fence_host)}
 
 
-def _set_up(bench: Bench, journal: Journal, build_dir: str, loss: Loss, is_stateless: bool) -> None:
+def _set_up(bench: Bench, journal: Journal, build_dir: str, loss: Loss, is_marked: bool) -> None:
     """Duet gets the address agent and the notices that `duet init` sets up. Pacemaker has no fencing delay."""
     tool = bench.pair.tool
     bench.pair.up(journal, build_dir, two_hosts=loss.two_hosts)
     if tool == "keepalived":
+        return
+    if is_stateless(bench):
+        bench.replace_address_agent("ocf:duet:IPaddr2")
+        bench.tool("server1", "resource", "meta", "hagroup", STATELESS)
+        bench.tool("server1", "stonith", "delete", "vmfence")
         return
     if loss.two_hosts:
         hosts_bench.give_each_host_a_key(bench, journal)
@@ -71,8 +76,12 @@ def _set_up(bench: Bench, journal: Journal, build_dir: str, loss: Loss, is_state
     if tool == "duet":
         bench.replace_address_agent("ocf:duet:IPaddr2")
         hosts_bench.await_turns(bench)
-    if is_stateless:
+    if is_marked:
         bench.tool("server1", "resource", "meta", "hagroup", STATELESS)
+
+
+def _has_no_fencing(bench: Bench) -> bool:
+    return bench.pair.tool == "keepalived" or is_stateless(bench)
 
 
 def _measure(bench: Bench, loss: Loss, rows: Sequence[str], phase: float) -> bool:
@@ -86,7 +95,7 @@ def _measure(bench: Bench, loss: Loss, rows: Sequence[str], phase: float) -> boo
         returned = returns(watch, 1)
         seen = watch.stop()
     # Without fencing, the node that is lost may keep the address.
-    if bench.pair.tool != "keepalived" and not any(STATELESS in row for row in rows):
+    if not _has_no_fencing(bench) and not any(STATELESS in row for row in rows):
         seen.check_exclusive()
     for row in rows:
         note_outage(bench, row, seen, returned)
@@ -97,9 +106,9 @@ def silent(bench: Bench, journal: Journal, build_dir: str, rounds: int, names: S
     """Measures the losses with these names, or all. Each value gets a new lab, because a fencing may stay pending."""
     for loss in (FAULTS[name] for name in names or FAULTS):
         fenced, stateless = loss.text, f"{loss.text}, {STATELESS}"
-        # keepalived has no such setting, so its values stand in both rows.
+        # A pair without fencing has no such choice, so its values stand in both rows.
         titles = [fenced, stateless] if loss.also_stateless else [fenced]
-        for rows in [titles] if bench.pair.tool == "keepalived" else [[title] for title in titles]:
+        for rows in [titles] if _has_no_fencing(bench) else [[title] for title in titles]:
             offset = random.random()  # as for the everyday faults
             for number in range(rounds):
                 try:

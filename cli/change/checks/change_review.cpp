@@ -15,6 +15,7 @@
 #include "cli/words/arguments.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/model/config/members.hpp"
 #include "core/model/config/stateless.hpp"
 #include "core/model/validation/option_review.hpp"
 
@@ -42,6 +43,24 @@ Objections check_monitors(const ClusterConfig& before, const ClusterConfig& afte
     if (is_monitored(primitive) || (old != nullptr && !is_monitored(*old))) continue;
     found.warn(Check::advice, formatted("{} has no recurring monitor: a failure would not be noticed", primitive.id),
                formatted("duet resource op add {} monitor interval=TIME", primitive.id));
+  }
+  return found;
+}
+
+Objections check_need_of_device(const ClusterConfig& before, const ClusterConfig& after) {
+  Objections found;
+  if (!has_stateless_without_device(after) && !is_stateless_pair(before)) return found;
+  if (!after.devices.empty() || !cluster_options(after).stonith_enabled) return found;
+  const std::set<ObjectId> were = stateless_primitives(before);
+  const std::set<ObjectId> are = stateless_primitives(after);
+  std::set<ObjectId> named;
+  for (const Primitive& one : after.primitives) {
+    const bool needed_one = before.primitive(one.id) != nullptr && !were.contains(one.id);
+    if (are.contains(one.id) || needed_one || !named.insert(outermost(after, one.id)).second) continue;
+    found.warn(Check::advice,
+               formatted("{} is not part of a stateless service, so it does not start until there is a fence device",
+                         outermost(after, one.id)),
+               "duet help fencing");
   }
   return found;
 }
@@ -91,6 +110,7 @@ Outcome<void> review_change(Shell& shell, const Invocation& call, const ClusterC
   Objections advice;
   for (const Finding& one : warnings) advice.warn(Check::advice, escape_line(one.text, 300), escape_line(one.fix, 300));
   advice.add(check_monitors(before, after));
+  advice.add(check_need_of_device(before, after));
   if (cluster_options(before).stonith_enabled && !cluster_options(after).stonith_enabled)
     warn_of_disabled_fencing(shell, after);
   return judge(shell, call, advice);

@@ -20,6 +20,7 @@
 #include "core/base/format.hpp"
 #include "core/base/ip_address.hpp"
 #include "core/model/config/fence_cover.hpp"
+#include "core/model/config/stateless.hpp"
 #include "core/model/options/options.hpp"
 #include "core/setup/corosync_conf.hpp"
 
@@ -230,8 +231,11 @@ Outcome<InitPlan> commit_resources(Shell& shell, const Invocation& call, Duratio
 }
 
 bool lacks_fence_device(Shell& shell) {
+  shell.forget_view();
   const auto view = shell.view();
-  return !view || ((*view)->effective.devices.empty() && cluster_options((*view)->effective).stonith_enabled);
+  if (!view) return true;
+  const ClusterConfig& config = (*view)->effective;
+  return config.devices.empty() && cluster_options(config).stonith_enabled && !is_stateless_pair(config);
 }
 
 }  // namespace
@@ -262,7 +266,8 @@ Outcome<Exit> init(Shell& shell, const Invocation& call) {
   if (forming.empty() && plan->steps.empty()) shell.note("unchanged\n");
   for (const std::string& note : plan->notes) shell.note(note + "\n");
   if (lacks_fence_device(shell)) {
-    shell.warn("without a fence device no resource starts",
+    shell.warn(call.has("stateless") ? "without a fence device only stateless services start"
+                                     : "without a fence device no resource starts",
                "for virtual machines, run init again with --fence-map; see: duet help fencing");
     return Exit::ok;
   }

@@ -7,6 +7,7 @@
 #include "cli/commands/diagnosis/hosts.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
+#include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
 #include "core/model/config/stateless.hpp"
@@ -144,6 +145,14 @@ class Supposition {
       if (lost_with_host_[node].contains(id)) continue;
       simulation_.notes.push_back(formatted("{} cannot fence {}, because it fails its check", id, name));
     }
+    const bool has_evidence = option == "standby" || [&] {
+      ClusterState lost = state_;
+      return lose(lost, node) && cluster_options(config_).stonith_enabled;
+    }();
+    for (const UnfencedService& service : has_evidence ? std::vector<UnfencedService>{} : unfenced_services(config_)) {
+      if (const ServiceNote* fault = takeover_fault(state_, service.members, node))
+        simulation_.waits.push_back(formatted("{}: {}", fault->resource, escape_line(fault->text, 300)));
+    }
     if (option == "standby") {
       for (auto& item : config_.nodes) {
         if (item.id == node) item.attributes[standby_name] = "on";
@@ -156,7 +165,7 @@ class Supposition {
           formatted("{} is unreachable and cannot be fenced: only its stateless services fail over ({}), once "
                     "nobody answers for their addresses",
                     name, join(freed, ", ")));
-    } else {
+    } else if (!is_stateless_pair(config_)) {
       simulation_.waits.push_back(
           formatted("{} is unreachable and cannot be fenced: its resources do not fail over", name));
     }
@@ -222,10 +231,11 @@ class Supposition {
       simulation_.steps.push_back({"fence", "", config_.node_name(loser), "the nodes lose contact; " + why});
       return;
     }
-    simulation_.waits.emplace_back(
-        "the nodes lose contact and neither can be fenced: each keeps its resources, nothing fails over");
+    (is_stateless_pair(config_) ? simulation_.notes : simulation_.waits)
+        .emplace_back("the nodes lose contact and neither can be fenced: each keeps its resources, nothing fails over");
     if (has_stateless_marks(config_))
-      simulation_.notes.emplace_back("if its addresses are cut off too, a stateless service runs on both nodes");
+      simulation_.notes.emplace_back(
+          "if more than corosync's packets are lost, a stateless service runs on both nodes");
   }
 
   Shell& shell_;

@@ -35,7 +35,7 @@ Outcome<void> check_health(const ClusterView& view) {
 /// Asks the policy of duetd what would become of everything.
 Outcome<void> check_take_over(const ClusterView& view, const Node& target) {
   ClusterState lost = view.state;
-  const bool off = lose_node(view.effective, lost, target.id);
+  const bool off = survives_loss(view.effective, lost, target.id);
   Simulation after;
   add_outlook(view, foresee(view, {.lost = {target.id}}), after);
   if (off && after.all_served()) return {};

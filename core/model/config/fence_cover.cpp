@@ -8,6 +8,7 @@
 #include "core/base/format.hpp"
 #include "core/base/look_alikes.hpp"
 #include "core/base/text.hpp"
+#include "core/model/config/stateless.hpp"
 #include "core/model/options/option_names.hpp"
 #include "core/model/options/options.hpp"
 #include "core/model/reports/finding_codes.hpp"
@@ -254,6 +255,7 @@ std::vector<Finding> fencing_findings(const ClusterConfig& config, const Cluster
                         "duet property set stonith-enabled=true"});
     return findings;
   }
+  if (is_stateless_pair(config)) return findings;
   const bool any = std::any_of(config.devices.begin(), config.devices.end(), device_enabled);
   if (!any) {
     // The three lines of crm_verify.

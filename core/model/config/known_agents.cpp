@@ -31,6 +31,8 @@ constexpr auto known_agents = std::to_array<AgentTraits>({
     {"IPaddr", AgentKind::address, "", "ip"},
     {"IPv6addr", AgentKind::address, "", "ipv6addr"},
     {"Route", AgentKind::route},
+    {.types = "iface-macvlan", .parameter = "name", .providers = "heartbeat", .stop_needs_carrier = true},
+    {.types = "iface-vlan", .parameter = "vlan_name", .providers = "heartbeat", .stop_needs_carrier = true},
     {"Filesystem", AgentKind::file_system},
     {"LVM-activate", AgentKind::volume_group},
     {.types = "LVM Raid1 ZFS crypt drbd iSCSILogicalUnit iSCSITarget iscsi mdraid mpathpersist nvmet-namespace sfex "

@@ -46,6 +46,8 @@ struct AgentTraits {
 
   [[nodiscard]] bool is_ipaddr2() const { return types == "IPaddr2"; }
   bool handles_disks = false;  ///< it assembles, attaches, reserves or exports block devices
+  /// It creates the interface that `parameter` names, and its stop fails while that has no carrier.
+  bool stop_needs_carrier = false;
 };
 
 /// The agent's row, or an empty one. A unit or init script has the row of the server that it is named after.

@@ -3,10 +3,12 @@
 #include "core/model/config/stateless.hpp"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "core/base/format.hpp"
 #include "core/model/config/clone.hpp"
+#include "core/model/config/fence_cover.hpp"
 #include "core/model/config/known_agents.hpp"
 #include "core/model/config/members.hpp"
 #include "core/model/config/ties.hpp"
@@ -32,6 +34,11 @@ RequiresOwner requires_owner(const ClusterConfig& config, const Primitive& primi
   if (group != nullptr && group->meta.contains(requires_name)) return {group->id, &group->meta};
   const Clone* clone = config.clone_around(primitive.id);
   return clone != nullptr ? RequiresOwner{clone->id, &clone->meta} : RequiresOwner{primitive.id, &primitive.meta};
+}
+
+std::string parameter_of(const Primitive& primitive, const char* name) {
+  const auto found = name == nullptr ? primitive.parameters.end() : primitive.parameters.find(name);
+  return found == primitive.parameters.end() ? "" : found->second;
 }
 
 bool is_known_stateless(const AgentRef& agent) {
@@ -105,12 +112,60 @@ std::optional<StatelessFault> stateless_fault(const ClusterConfig& config, const
   if (one.service.addresses.empty()) return StatelessFault{"it has no floating address with that setting"};
   for (const ObjectId& id : one.service.addresses) {
     const Primitive& address = *config.primitive(id);
-    const auto space = address.parameters.find("network_namespace");
     if (floating_address_of(address).empty()) return StatelessFault{formatted("{} names no address", id)};
-    if (space != address.parameters.end() && !space->second.empty())
+    if (!parameter_of(address, "network_namespace").empty())
       return StatelessFault{formatted("Duet cannot ask for {} in another network namespace", id)};
   }
   return std::nullopt;
+}
+
+/// The addresses that a start must ask for. One that will not start may belong to another machine by now.
+std::set<ObjectId> asked_addresses(const ClusterConfig& config) {
+  const ClusterOptions options = cluster_options(config);
+  std::map<std::string_view, const Group*> group_of;
+  for (const Group& group : config.groups) {
+    for (const ObjectId& member : group.members) group_of.emplace(member, &group);
+  }
+  std::set<ObjectId> asked;
+  std::set<ObjectId> disabled;
+  for (const Primitive& one : config.primitives) {
+    if (resource_options(config, options, one, group_of[one.id]).stopped) {
+      disabled.insert(one.id);
+    } else if (!floating_address_of(one).empty() && parameter_of(one, "network_namespace").empty() &&
+               parse_bool(parameter_of(one, "duplicate_check")).value_or(true)) {
+      asked.insert(one.id);
+    }
+  }
+  for (const Group& group : config.groups) {
+    if (!is_ordered(group)) continue;
+    const auto first = std::ranges::find_if(group.members, [&](const ObjectId& id) { return disabled.contains(id); });
+    std::for_each(first, group.members.end(), [&](const ObjectId& id) { asked.erase(id); });
+  }
+  return asked;
+}
+
+/// With fencing disabled, any address starts without evidence, and so does what shares its node.
+void add_unmarked_services(const ClusterConfig& config, std::vector<UnfencedService>& services) {
+  std::set<ObjectId> asked = asked_addresses(config);
+  std::map<std::string_view, const Primitive*> single;
+  for (const Primitive& one : config.primitives) single.emplace(one.id, &one);
+  for (const UnfencedService& marked : services) {
+    for (const ObjectId& id : marked.members) single.erase(id);
+  }
+  for (const Clone& clone : config.clones) {
+    for (const ObjectId& id : primitives_of(config, clone.id)) single.erase(id);
+  }
+  std::erase_if(asked, [&](const ObjectId& id) { return !single.contains(id); });
+  for (const std::set<ObjectId>& together : sets_moving_together(config, {asked.begin(), asked.end()})) {
+    UnfencedService& service = services.emplace_back();
+    service.is_harmless_twice = true;
+    for (const ObjectId& id : together) {
+      const auto member = single.find(id);
+      if (member == single.end() || !is_known_stateless(member->second->agent)) service.is_harmless_twice = false;
+      if (member != single.end()) service.members.push_back(id);
+      if (asked.contains(id)) service.addresses.push_back(id);
+    }
+  }
 }
 
 template <class Object>
@@ -147,7 +202,57 @@ std::vector<StatelessService> stateless_services(const ClusterConfig& config) {
   for (StatelessCandidate& one : stateless_candidates(config)) {
     if (!stateless_fault(config, one)) services.push_back(std::move(one.service));
   }
+  if (services.empty()) return services;
+  const std::set<ObjectId> asked = asked_addresses(config);
+  for (StatelessService& service : services)
+    std::erase_if(service.addresses, [&](const ObjectId& id) { return !asked.contains(id); });
   return services;
+}
+
+std::vector<UnfencedService> unfenced_services(const ClusterConfig& config) {
+  std::vector<UnfencedService> services;
+  for (StatelessService& marked : stateless_services(config)) services.push_back({std::move(marked), true, true});
+  if (!cluster_options(config).stonith_enabled) add_unmarked_services(config, services);
+  if (services.empty()) return services;
+  std::vector<ObjectId> providers;
+  for (const Primitive& one : config.primitives) {
+    if (agent_kind(one.agent) == AgentKind::other) providers.push_back(one.id);
+  }
+  const std::set<ObjectId> late = starting_after(config, std::move(providers));
+  for (UnfencedService& service : services)
+    std::ranges::set_intersection(service.addresses, late, std::back_inserter(service.late_addresses));
+  return services;
+}
+
+std::vector<ObjectId> stateless_clones(const ClusterConfig& config) {
+  std::vector<ObjectId> found;
+  if (config.clones.empty() || stateless_services(config).empty()) return found;
+  const std::vector<ObjectId> forced = unknown_stateless_units(config);
+  const auto is_stateless = [&](const ObjectId& id) {
+    return is_known_stateless(config.primitive(id)->agent) || std::ranges::contains(forced, id);
+  };
+  for (const Clone& clone : config.clones) {
+    const CloneOptions options = clone_options(config, clone);
+    const std::vector<ObjectId> ids = primitives_of(config, clone.id);
+    if (options.max > 1 && !options.promotable && std::ranges::all_of(ids, is_stateless)) found.append_range(ids);
+  }
+  return found;
+}
+
+std::set<ObjectId> stateless_primitives(const ClusterConfig& config) {
+  std::set<ObjectId> ids{std::from_range, stateless_clones(config)};
+  for (const StatelessService& service : stateless_services(config)) ids.insert_range(service.members);
+  return ids;
+}
+
+bool has_stateless_without_device(const ClusterConfig& config) {
+  return std::ranges::none_of(config.devices, device_enabled) && has_stateless_marks(config) &&
+         cluster_options(config).stonith_enabled;
+}
+
+bool is_stateless_pair(const ClusterConfig& config) {
+  return has_stateless_without_device(config) && !config.primitives.empty() &&
+         stateless_primitives(config).size() == config.primitives.size();
 }
 
 std::vector<ObjectId> unknown_stateless_units(const ClusterConfig& config) {
@@ -161,8 +266,9 @@ std::vector<ObjectId> unknown_stateless_units(const ClusterConfig& config) {
   return {units.begin(), units.end()};
 }
 
-bool is_partly_left_alone(const ClusterConfig& config, const ClusterOptions& options, const StatelessService& service) {
-  return std::ranges::any_of(service.members, [&](const ObjectId& id) {
+bool is_partly_left_alone(const ClusterConfig& config, const ClusterOptions& options,
+                          const std::vector<ObjectId>& members) {
+  return std::ranges::any_of(members, [&](const ObjectId& id) {
     return std::ranges::any_of(config.nodes,
                                [&](const Node& node) { return is_left_alone(config, options, id, node.id); });
   });
@@ -184,9 +290,7 @@ void add_stateless_marks(const ClusterConfig& now, ClusterConfig& declared) {
 }
 
 std::string floating_address_of(const Primitive& primitive) {
-  const char* const name = primitive.agent.address_parameter();
-  const auto found = name == nullptr ? primitive.parameters.end() : primitive.parameters.find(name);
-  return found == primitive.parameters.end() ? "" : found->second;
+  return parameter_of(primitive, primitive.agent.address_parameter());
 }
 
 void validation::check_stateless(const ClusterConfig& config, Findings& out) {

@@ -4,6 +4,7 @@
 // So it counts only together with a mark, which the command line adds when the value is typed.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -15,8 +16,16 @@ inline constexpr const char* stateless_mark_name = "starts-unfenced";
 
 /// The resources that share a node and have the mark.
 struct StatelessService {
-  std::vector<ObjectId> members;    ///< ascending
-  std::vector<ObjectId> addresses;  ///< those of the members that are floating addresses; never empty
+  std::vector<ObjectId> members;  ///< ascending
+  /// The floating addresses that are asked for: not those that are disabled or have duplicate_check=false.
+  std::vector<ObjectId> addresses;
+};
+
+/// A service whose addresses can start without evidence, because it is stateless or because fencing is disabled.
+struct UnfencedService : StatelessService {
+  bool is_marked = false;
+  bool is_harmless_twice = false;             ///< of two copies one may stay, whatever multiple-active says
+  std::vector<ObjectId> late_addresses = {};  ///< an earlier member may create their interface
 };
 
 /// Whether `requires` is nothing or quorum.
@@ -27,11 +36,20 @@ struct StatelessService {
 
 /// Without the services that validate() refuses.
 [[nodiscard]] std::vector<StatelessService> stateless_services(const ClusterConfig& config);
+[[nodiscard]] std::vector<UnfencedService> unfenced_services(const ClusterConfig& config);
+/// The cloned primitives that run on both nodes and keep no state. Empty unless there is a stateless service.
+[[nodiscard]] std::vector<ObjectId> stateless_clones(const ClusterConfig& config);
+/// The members of the stateless services and those clones. They start without a fence device (S18).
+[[nodiscard]] std::set<ObjectId> stateless_primitives(const ClusterConfig& config);
+/// Whether fencing is enabled, there is no enabled fence device, and there is a stateless service.
+[[nodiscard]] bool has_stateless_without_device(const ClusterConfig& config);
+/// The same, and no resource needs a device.
+[[nodiscard]] bool is_stateless_pair(const ClusterConfig& config);
 /// The units that are tied to a stateless service although Duet cannot know that they keep no state.
 [[nodiscard]] std::vector<ObjectId> unknown_stateless_units(const ClusterConfig& config);
 /// Whether a member is unmanaged or in maintenance on either node. Such a service is not taken over (S11).
 [[nodiscard]] bool is_partly_left_alone(const ClusterConfig& config, const ClusterOptions& options,
-                                        const StatelessService& service);
+                                        const std::vector<ObjectId>& members);
 
 /// The meta attributes to store, given those that are typed. An empty value removes an attribute.
 [[nodiscard]] Attributes with_stateless_mark(const ClusterConfig& config, Attributes typed);

@@ -15,7 +15,8 @@ namespace {
 /// An undirected graph of ids, in which groups and clones are tied to what they contain.
 class TieGraph {
  public:
-  explicit TieGraph(const ClusterConfig& config) : config_{config} {
+  explicit TieGraph(const ClusterConfig& config) {
+    for (const Primitive& primitive : config.primitives) primitives_.insert(primitive.id);
     for (const Clone& clone : config.clones) tie(clone.id, clone.child);
     for (const Group& group : config.groups) {
       for (const ObjectId& member : group.members) tie(group.id, member);
@@ -35,14 +36,14 @@ class TieGraph {
       }
     }
     std::set<ObjectId> found;
-    for (const Primitive& primitive : config_.primitives) {
-      if (met.contains(primitive.id)) found.insert(primitive.id);
+    for (const std::string_view id : met) {
+      if (primitives_.contains(id)) found.emplace(id);
     }
     return found;
   }
 
  private:
-  const ClusterConfig& config_;
+  std::set<std::string_view> primitives_;
   std::map<std::string_view, std::vector<std::string_view>> neighbours_;
 };
 
@@ -106,16 +107,30 @@ std::set<ObjectId> ordered_after(const ClusterConfig& config, std::vector<Object
   return followers;
 }
 
-}  // namespace
-
-std::set<ObjectId> moving_together(const ClusterConfig& config, const ObjectId& id) {
+TieGraph graph_of_shared_nodes(const ClusterConfig& config) {
   TieGraph graph{config};
   for (const ColocationConstraint& item : config.colocations) {
     if (item.score.is_infinity() && is_on_one_node(config, item.resource, item.role) &&
         is_on_one_node(config, item.with, item.with_role))
       graph.tie(item.resource, item.with);
   }
-  return graph.primitives_from({id});
+  return graph;
+}
+
+}  // namespace
+
+std::set<ObjectId> moving_together(const ClusterConfig& config, const ObjectId& id) {
+  return graph_of_shared_nodes(config).primitives_from({id});
+}
+
+std::vector<std::set<ObjectId>> sets_moving_together(const ClusterConfig& config, const std::vector<ObjectId>& ids) {
+  TieGraph graph = graph_of_shared_nodes(config);
+  std::vector<std::set<ObjectId>> sets;
+  std::set<ObjectId> met;
+  for (const ObjectId& id : ids) {
+    if (!met.contains(id)) met.insert_range(sets.emplace_back(graph.primitives_from({id})));
+  }
+  return sets;
 }
 
 std::set<ObjectId> related_primitives(const ClusterConfig& config, const std::vector<ObjectId>& ids) {

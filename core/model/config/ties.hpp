@@ -12,6 +12,9 @@ namespace duet {
 
 /// The primitives that must share a node with `id`, its own included. Of a promotable clone, the promoted role counts.
 [[nodiscard]] std::set<ObjectId> moving_together(const ClusterConfig& config, const ObjectId& id);
+/// The same for each of `ids`. No set is returned twice.
+[[nodiscard]] std::vector<std::set<ObjectId>> sets_moving_together(const ClusterConfig& config,
+                                                                   const std::vector<ObjectId>& ids);
 
 /// The primitives that any chain of orders and colocations connects with one of `ids`, their own included.
 [[nodiscard]] std::set<ObjectId> related_primitives(const ClusterConfig& config, const std::vector<ObjectId>& ids);

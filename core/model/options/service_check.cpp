@@ -203,8 +203,12 @@ bool checks_carrier(const Primitive& primitive) {
   const auto space = primitive.parameters.find("network_namespace");
   if (!leaves_carrier_to_duet(primitive.agent) || (space != primitive.parameters.end() && !space->second.empty()))
     return false;
+  return !ignores_carrier(primitive);
+}
+
+bool ignores_carrier(const Primitive& primitive) {
   const auto given = primitive.meta.find(check_carrier_name);
-  return given == primitive.meta.end() || parse_bool(given->second).value_or(true);
+  return given != primitive.meta.end() && !parse_bool(given->second).value_or(true);
 }
 
 std::string_view why_check_is_idle(const ClusterConfig& config, std::string_view owner, std::string_view name) {

@@ -69,6 +69,8 @@ struct CheckOption {
 [[nodiscard]] Result<ServiceCheck> parse_check(const Attributes& settings);
 /// Whether duet-execd watches the link's carrier because the address agent does not check it.
 [[nodiscard]] bool checks_carrier(const Primitive& primitive);
+/// Whether it has check-carrier=false.
+[[nodiscard]] bool ignores_carrier(const Primitive& primitive);
 /// Why the option `name` does nothing on the object `owner`; empty if it has an effect.
 [[nodiscard]] std::string_view why_check_is_idle(const ClusterConfig& config, std::string_view owner,
                                                  std::string_view name);

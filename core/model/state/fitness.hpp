@@ -52,6 +52,8 @@ struct ServiceNote {
   std::string quote = {};
   /// Of a readiness fault: the resource may start and serve in spite of it.
   bool is_doubt = false;
+  /// Of a readiness fault: the resource would not start here without evidence (S26).
+  bool bars_takeover = false;
 
   [[nodiscard]] const std::string& fullest_text() const { return quote.empty() ? text : quote; }
   friend bool operator==(const ServiceNote&, const ServiceNote&) = default;
@@ -93,6 +95,7 @@ struct DlmRequest {
 /// What a node knows about the machines that answer for floating addresses.
 struct AddressReport {
   static constexpr std::size_t hardware_max = 16;
+  static constexpr std::size_t remembered_max = 2 * hardware_max;  ///< of the peer's, from all its reports
   static constexpr std::size_t conflicts_max = 4;
 
   std::vector<std::uint64_t> hardware = {};  ///< the Ethernet addresses of the node, as numbers of 48 bits

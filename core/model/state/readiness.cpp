@@ -64,6 +64,10 @@ void mark_stateless_units(const ClusterConfig& config, std::vector<ReadinessSubj
         subject.settings[stateless_service_setting] = service.members.front();
     }
   }
+  const std::vector<ObjectId> clones = stateless_clones(config);
+  for (ReadinessSubject& subject : subjects) {
+    if (std::ranges::contains(clones, subject.resource)) subject.settings[stateless_service_setting] = subject.resource;
+  }
 }
 
 /// The value of later_storage_setting. What does not fit is left out.

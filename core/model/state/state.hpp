@@ -121,14 +121,15 @@ enum class Transit : std::uint8_t {
   arrived,   ///< the target: migrate_to has succeeded, and migrate_from is due
 };
 
-/// What this node has heard when it asked the network for an address of a stateless service (S26). The numbers are on
-/// the wire. For several addresses the highest value counts.
+/// What this node has heard when it asked the network for an address that would start without evidence (S26). The
+/// numbers are on the wire. For several addresses the highest value counts.
 enum class Hearing : std::uint8_t {
   none,  ///< there is no reason to ask
   silent,
   asking,  ///< there is no recent result, or the silence is too short yet
   unsent,  ///< the question could not be sent
   answered,
+  given_up,  ///< this node runs a part of the service, and cannot have one of its addresses
 };
 
 struct MayRun {
@@ -169,7 +170,7 @@ struct ResourceOnNode {
   bool failback_due = false;  ///< failback-delay has passed for a move to this node; until the resource's next start
   /// Of a clone, while this node is lost: the other node's instance ran at the loss. So it is in no common state.
   bool sibling_ran = false;
-  /// Of a stateless service, while this node is absent without evidence; so these two are in no common state either.
+  /// Of a service that may start without evidence, while this node is absent; so these two are in no common state.
   Hearing hearing = Hearing::none;
   bool waived = false;  ///< `may_run` keeps the resource from no other node
   /// This copy was started although the other node may run one. It lasts until either is known to be stopped.
@@ -253,6 +254,13 @@ enum class Membership : std::uint8_t {
   joined,
 };
 
+/// How a node has fared without its peer. That decides which of two copies stays after a takeover (S26).
+struct SplitRecord {
+  bool started_alone = false;  ///< it had not joined its peer in this boot
+  bool heard_others = false;   ///< machines other than the peer have answered it
+  friend bool operator==(const SplitRecord&, const SplitRecord&) = default;
+};
+
 struct NodeState {
   Membership membership = Membership::absent;
   Incarnation incarnation;           ///< the last one known; boot empty = never seen
@@ -269,6 +277,7 @@ struct NodeState {
   Fitness fitness = {};              ///< as its newest tick has it
   /// Replaces the configured standby. It was ordered while a node could not store it, and is committed when both can.
   std::optional<bool> provisional_standby = {};
+  SplitRecord split = {};  ///< as its last hello had it. Not in the digest, because a node of 0.6.0 drops it
   friend bool operator==(const NodeState&, const NodeState&) = default;
 };
 

@@ -40,7 +40,7 @@ void OverduePeerCheck::poll(NodeId target) {
   const Instant due = std::max(*heard + heartbeat_overdue, allowed);
   if (now() < due) return step_.wake_at(due);
   if (!config_.options().power_state_check || config_.fencing_is_cancelled(target)) return;
-  if (!may_fence_automatically(config_.effective(), config_.options(), view_.may_decide())) return;
+  if (!config_.may_fence(view_.may_decide())) return;
   const Node* config = config_.effective().node(target);
   auto steps = config == nullptr ? std::vector<DeviceStep>{} : power_state_steps(*config);
   if (steps.empty()) return;

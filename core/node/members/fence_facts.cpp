@@ -39,7 +39,7 @@ FenceObserver FenceFacts::of_this_node() const {
           .just_woke = step_.follows_pause(),
           .stream_stalled = heartbeat_.is_stalled(),
           .starts_nothing = !transport_.findings().empty() || !config_.is_usable() || state_.fork,
-          .in_charge = may_fence_automatically(config_.effective(), config_.options(), quorate),
+          .in_charge = config_.may_fence(quorate),
           .is_coordinator = acting_coordinator(state_) == self(),
           .is_targeted = planner_.is_targeted(),
           .heard_itself = peer_.last_heard(self()),

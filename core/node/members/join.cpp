@@ -60,6 +60,7 @@ Hello JoinProtocol::own_hello() {
     if (hello.has_state && evidence_.lacks_solo_record())
       hello.solo_base = {chain.epoch() + 1, chain.link().position.index};
   }
+  hello.split = own.split;
   if (const auto other = config_.peer()) hello.evidence_against_you = evidence_.last_fencing_of(*other);
   return hello;
 }
@@ -154,6 +155,7 @@ void JoinProtocol::become_donor(StateWriter& writer, bool is_refused) {
   for (const auto& [id, greeting] : hellos_) writer.raise_epoch_to(greeting.hello.stream_epoch);
   for (const auto& [id, greeting] : hellos_) {
     if (id != self()) welcome(writer, id, greeting);
+    writer.set_split(id, state_.level >= stateless_pair_minor ? greeting.hello.split : SplitRecord{});
   }
   writer.set_fork(std::nullopt);  // it is found again below, unless one node has given up its branch
   channel_.next_epoch(writer);

@@ -82,6 +82,15 @@ std::optional<Readiness> OwnReadiness::report() const {
     const std::string text = file_difference_text(file.second, name_of(*config_.peer()));
     report->faults.push_back({.resource = file.first, .text = text, .is_doubt = true});
   }
+  for (const ServiceNote& fault : report ? of_rehearsal_ : std::vector<ServiceNote>{}) {
+    // duet-execd knows more about a missing interface or carrier.
+    const auto known = std::ranges::find(report->faults, fault.resource, &ServiceNote::resource);
+    if (known != report->faults.end()) {
+      known->bars_takeover = true;
+    } else if (report->faults.size() < Readiness::faults_max) {
+      report->faults.push_back(fault);
+    }
+  }
   return report;
 }
 

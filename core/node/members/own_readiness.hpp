@@ -20,6 +20,7 @@ class OwnReadiness : public Component {
   void renew();
   void reported(const std::optional<Readiness>& readiness);
   void jobs_reported(const JobList& jobs);
+  void rehearsed(std::vector<ServiceNote> faults) { of_rehearsal_ = std::move(faults); }
   void poll();
   /// Absent until duet-execd has first been connected.
   [[nodiscard]] std::optional<Readiness> report() const;
@@ -35,6 +36,7 @@ class OwnReadiness : public Component {
   std::optional<ExamineReadiness> asked_;
   std::optional<Instant> ask_at_;
   std::optional<Readiness> of_executor_;
+  std::vector<ServiceNote> of_rehearsal_;  ///< see TakeoverRehearsal
   std::optional<Instant> rollout_broke_;
   std::map<std::pair<ObjectId, std::string>, Instant> differs_since_;  ///< by resource and name of the file
 };

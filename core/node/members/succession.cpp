@@ -50,6 +50,7 @@ void Succession::inherit(StateWriter& writer, Handover handover) {
   }
   has_inherited_ = true;
   writer.recall_peer(*other, handover);
+  hardware_.remember(handover.peer_hardware);
   allow_for_unseen_loss(handover, turns_.race_against(*other), now());
   turns_.inherit(handover.turn);
   // The timeout for the peer's duetd restarts, because this node received nothing since the last process ended.
@@ -92,6 +93,7 @@ std::optional<Handover> Succession::handover() {
   if (!is_absent) next.turn.favoured.reset();  // a member may go on to a state that this process never sees
   next.machine_lost = is_absent && peer.unclean && !next.turn.seen_since_loss;
   next.had_common_join = peer_.had_common_join();
+  next.peer_hardware = hardware_.known();
   if (next.machine_lost && !sbd_.saw_daemon_leave()) next.peer_sbd = peer.fitness.sbd;
   for (const auto& [id, resource] : state_.resources) {
     const auto here = resource.on.find(self());

@@ -16,7 +16,12 @@ namespace duet::node {
 class Succession : public Component {
  public:
   Succession(Services& services, FenceTurns& turns, const SbdGuard& sbd, const UnfenceController& unfencing)
-      : Component{services}, unfencer_{services.unfencer}, turns_{turns}, sbd_{sbd}, unfencing_{unfencing} {}
+      : Component{services},
+        unfencer_{services.unfencer},
+        hardware_{services.peer_hardware},
+        turns_{turns},
+        sbd_{sbd},
+        unfencing_{unfencing} {}
 
   /// Call when this node's boot id has become known. A handover that the ledger contradicts is ignored.
   void inherit(StateWriter& writer, Handover handover);
@@ -31,6 +36,7 @@ class Succession : public Component {
   [[nodiscard]] const std::set<ObjectId>& left_alone(NodeId other);
 
   const Unfencer& unfencer_;
+  PeerHardware& hardware_;
   FenceTurns& turns_;
   const SbdGuard& sbd_;
   const UnfenceController& unfencing_;

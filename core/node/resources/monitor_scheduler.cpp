@@ -66,8 +66,8 @@ bool MonitorScheduler::is_between_roles(const ObjectId& id) {
   });
 }
 
-/// A lost carrier counts only while the peer's messages arrive. If the cluster's own cable was pulled, a failure would
-/// count against this node in the choice of the survivor; and without a peer the address cannot move.
+/// A lost carrier counts while the peer's messages arrive. If the cluster's own cable was pulled, a failure would count
+/// against this node in the choice of the survivor; and without a peer only an unfenced service can move.
 bool MonitorScheduler::hears_peer() const {
   const auto other = config_.peer();
   const auto heard = other ? peer_.last_heard(*other) : std::nullopt;
@@ -76,7 +76,7 @@ bool MonitorScheduler::hears_peer() const {
 
 Attributes MonitorScheduler::check_of(const Primitive& primitive, const ResourceOnNode& on) const {
   Attributes settings = check_settings_in_role(config_.effective(), primitive, on.promotion != Promotion::none);
-  if (hears_peer_ && checks_carrier(primitive))
+  if ((hears_peer_ || stateless_.could_peer_take(primitive.id)) && checks_carrier(primitive))
     settings.emplace(check_carrier_name, carrier_.moves_at_once(primitive) ? carrier_at_once : "true");
   if (on.activity == Activity::running && restarts_if_hung(config_.effective(), state_, primitive, self()))
     settings.emplace(restart_if_hung_name, "true");

@@ -9,6 +9,7 @@
 #include "core/node/config/local_resources.hpp"
 #include "core/node/resources/carrier_loss.hpp"
 #include "core/node/resources/software_probes.hpp"
+#include "core/node/resources/stateless_takeover.hpp"
 #include "core/policy/monitors.hpp"
 
 namespace duet::node {
@@ -16,13 +17,14 @@ namespace duet::node {
 class MonitorScheduler : public Component {
  public:
   MonitorScheduler(Services& services, const LocalResources& resources, Planner& planner, SoftwareProbes& software,
-                   const CarrierLoss& carrier)
+                   const CarrierLoss& carrier, const StatelessTakeover& stateless)
       : Component{services},
         executor_{services.executor},
         resources_{resources},
         planner_{planner},
         software_{software},
-        carrier_{carrier} {}
+        carrier_{carrier},
+        stateless_{stateless} {}
 
   void poll();
 
@@ -44,6 +46,7 @@ class MonitorScheduler : public Component {
   Planner& planner_;
   SoftwareProbes& software_;
   const CarrierLoss& carrier_;
+  const StatelessTakeover& stateless_;
   bool hears_peer_ = false;
   bool reaches_peer_ = false;
   Watches watched_;  ///< as sent to the current duet-execd

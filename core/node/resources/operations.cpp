@@ -77,6 +77,7 @@ void OperationRunner::run(const Order& order) {
   if (const auto other = config_.peer(); start && other && primitive->agent.provider == "duet") {
     job.meta[peer_hardware_name] =
         peer_hardware_.harmless_for(order.resource, *other, config_.effective(), state_, fencer_.agents());
+    if (state_.find(order.resource, *other)->hearing == Hearing::silent) job.meta[was_asked_name] = "true";
   }
   if (is_own_address(primitive->agent))
     job.meta[follows_address_name] = address_ahead(config_.effective(), state_, order);
@@ -152,7 +153,7 @@ void OperationRunner::hinted(const ResourceHint& hint) {
 }
 
 void OperationRunner::poll() {
-  if (const auto other = config_.peer()) peer_hardware_.remember(state_.node(*other));
+  if (const auto other = config_.peer()) peer_hardware_.remember(state_.node(*other).fitness.addresses.hardware);
   executor_.hold_monitors(plan_status_.is_postponed());  // they follow the plan, and their resource may have stopped
   for (ExecRequest& request : executor_.advance(now())) step_.execute(std::move(request));
   for (const ExecutorNote& note : executor_.take_notes()) trace(note);

@@ -8,7 +8,6 @@
 #include "core/node/config/failed_stops.hpp"
 #include "core/node/fencing/sbd_guard.hpp"
 #include "core/node/fencing/unfencing.hpp"
-#include "core/node/resources/peer_hardware.hpp"
 #include "core/node/resources/retries.hpp"
 #include "core/node/resources/software_probes.hpp"
 
@@ -25,6 +24,7 @@ class OperationRunner : public Component {
       : Component{services},
         executor_{services.executor},
         fencer_{services.fencer},
+        peer_hardware_{services.peer_hardware},
         heartbeat_{heartbeat},
         failed_stops_{stops},
         unfencing_{unfencing},
@@ -63,13 +63,13 @@ class OperationRunner : public Component {
 
   Executor& executor_;
   const Fencer& fencer_;
+  PeerHardware& peer_hardware_;
   Heartbeat& heartbeat_;
   FailedStopLedger& failed_stops_;
   const UnfenceController& unfencing_;
   const SbdGuard& sbd_;
   RetryTimers& retries_;
   SoftwareProbes& software_;
-  PeerHardware peer_hardware_;
   std::map<std::pair<ObjectId, NodeId>, OrderedStop> ordered_stops_;  ///< the latest of each copy; display only
 };
 

@@ -4,70 +4,145 @@
 #include "core/node/resources/stateless_takeover.hpp"
 
 #include <algorithm>
-#include <iterator>
 
-#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
+#include "core/model/config/fence_cover.hpp"
+#include "core/model/options/service_check.hpp"
 #include "core/node/base/heartbeat.hpp"
 
 namespace duet::node {
 
 namespace {
 
-constexpr Duration silence_counts = 1s;    ///< after the reply
-constexpr Duration question_expires = 2s;  ///< a later reply may be about the past
-constexpr Duration quick_pause = 250ms;    ///< between questions, while a start may be near
-constexpr Duration slow_pause = 750ms;     ///< a split can last for days, and each question is a broadcast
-constexpr Duration quick_while_silent = 10s;
+constexpr std::size_t places_max = 4;
 
-const char* hearing_word(Hearing hearing) {
-  return hearing == Hearing::silent ? "silent" : hearing == Hearing::answered ? "answered" : "unsent";
-}
-
-SurveyResources units_of_services(const ClusterConfig& config, const std::vector<StatelessService>& services) {
-  SurveyResources units;
-  for (const StatelessService& service : services) {
-    std::ranges::copy_if(service.members, std::back_inserter(units.wanted),
-                         [&](const ObjectId& id) { return config.primitive(id)->agent.may_be_unit(); });
-  }
-  if (!units.wanted.empty()) units.subjects = survey_subjects(config, {});
-  return units;
+bool is_assumed_down(const NodeState& node) {
+  return node.evidence && node.evidence->kind == EvidenceKind::fencing_disabled;
 }
 
 }  // namespace
 
+void StatelessTakeover::learn_configuration(NodeId peer) {
+  const ClusterConfig& config = config_.effective();
+  Known& known = known_.emplace(Known{unfenced_services(config), stateless_clones(config), {}, {}, {}});
+  std::vector<ObjectId> waivable = known.clones;
+  for (const UnfencedService& service : known.services) {
+    if (service.is_marked) waivable.append_range(service.members);
+    for (const ObjectId& id : service.members) {
+      if (config_.primitive(id)->agent.address_parameter() != nullptr) known.addresses.insert(id);
+    }
+    for (const ObjectId& id : service.is_harmless_twice ? service.addresses : std::vector<ObjectId>{}) {
+      FloatingAddress place = floating_address(*config_.primitive(id));
+      if (known.places.size() < places_max && !std::ranges::contains(known.places, place.nic, &FloatingAddress::nic))
+        known.places.push_back(std::move(place));
+    }
+  }
+  std::erase_if(waivable, [this](const ObjectId& id) { return !config_.primitive(id)->agent.may_be_unit(); });
+  if (!waivable.empty()) known.units = {survey_subjects(config, {}), std::move(waivable)};
+  // A resource may have left its service.
+  for (const auto& [id, resource] : state_.resources) {
+    if (resource.on.contains(peer)) set_waiver(id, peer, Hearing::none, false);
+  }
+  if (known.services.empty()) rehearsal_.forget();
+}
+
 void StatelessTakeover::poll() {
-  if (!services_) {
-    services_ = stateless_services(config_.effective());
-    units_ = units_of_services(config_.effective(), *services_);
-  }
   const auto peer = config_.peer();
-  if (!peer || services_->empty() || channel_.receives_snapshot()) return;
-  const NodeState& other = state_.node(*peer);
-  const bool is_absent = other.membership == Membership::absent && other.in_ledger && !other.evidence;
-  const bool is_late = !is_absent && is_overdue(*peer);
-  if (!is_absent && !is_late) {
-    heard_.clear();
-    ties_.reset();
+  if (!peer || channel_.receives_snapshot()) return;
+  if (!known_) learn_configuration(*peer);
+  if (known_->services.empty()) return;
+  const Peer was = std::exchange(peer_is_, where_is(*peer));
+  const bool is_missed = peer_is_ > Peer::late && peer_is_ < Peer::down;
+  if (is_missed || plan_status_.is_outdated()) {
+    for (const ObjectId& id : known_->addresses) {
+      if (is_missed || state_.resources.at(id).is_taken_over()) unannounced_.insert(id);
+    }
   }
-  std::vector<FloatingAddress> wanted;
+  if (peer_is_ == Peer::present || peer_is_ == Peer::down) {
+    questions_.forget_all();
+    life_.forget();
+  } else {
+    if (was == Peer::present &&
+        std::ranges::none_of(state_.resources, [](const auto& one) { return one.second.is_taken_over(); }))
+      witness_.forget();
+    ask(*peer);
+  }
+  if (peer_is_ > Peer::late) {
+    follow_split();
+    rehearsal_.forget();
+  }
+  if (!executor_.is_connected()) return;
+  if (!is_missed) announce(*peer);
+  if (peer_is_ == Peer::present && state_.joined().size() == 2) rehearsal_.poll(known_->services, *peer);
+}
+
+void StatelessTakeover::heard(const AddressesHeard& reply) {
+  questions_.heard(reply);
+  witness_.heard(reply);
+  rehearsal_.heard(reply);
+}
+
+StatelessTakeover::Peer StatelessTakeover::where_is(NodeId peer) {
+  const NodeState& node = state_.node(peer);
+  const bool is_proven = node.evidence && !is_assumed_down(node);
+  if (std::exchange(was_proven_, is_proven) != is_proven || node.membership != Membership::absent)
+    absent_since_.reset();
+  if (node.membership != Membership::absent) {
+    const auto heard = peer_.last_heard(peer);
+    if (!heard || node.membership != Membership::joined) return Peer::present;
+    if (now() < *heard + heartbeat_overdue) step_.wake_at(*heard + heartbeat_overdue);
+    return now() < *heard + heartbeat_overdue ? Peer::present : Peer::late;
+  }
+  absent_since_ = absent_since_.value_or(now());
+  if (!node.in_ledger || is_proven) return has_waited(view_.transport().gives_up_after) ? Peer::long_down : Peer::down;
+  if (node.evidence) return Peer::assumed;
+  if (!view_.in_group(self()) || !view_.knows_machines()) return Peer::doubtful;
+  if (node.unclean && peer_.saw_machine_loss() && peer_.had_common_join() && !view_.waits_for_all())
+    return view_.may_decide() ? Peer::lost : Peer::doubtful;
+  if (node.unclean && !view_.sees(peer)) return Peer::unseen;
+  // corosync has its machine. With a fence device, it would be fenced after this time.
+  return !can_fencing_come(peer) && has_waited(limits::peer_silence) ? Peer::unseen : Peer::doubtful;
+}
+
+bool StatelessTakeover::has_waited(Duration time) {
+  if (now() < *absent_since_ + time) step_.wake_at(*absent_since_ + time);
+  return now() >= *absent_since_ + time;
+}
+
+bool StatelessTakeover::can_fencing_come(NodeId peer) const {
+  const ClusterConfig& config = config_.effective();
+  if (!config_.may_fence(view_.is_quorate()) || !node_covered(config, *config.node(peer), state_)) return false;
+  const auto progress = fencer_.progress(now());
+  return !progress || !progress->has_failed;
+}
+
+bool StatelessTakeover::could_peer_take(const ObjectId& address) const {
+  return known_ && peer_is_ > Peer::late && known_->addresses.contains(address);
+}
+
+void StatelessTakeover::ask(NodeId peer) {
+  std::vector<ObjectId> wanted;
   bool watches_units = false;  // also while they run, because a restart follows a failure at once
-  for (const StatelessService& service : *services_) {
-    const bool asks = is_absent ? follow_absence(service, *peer) : is_late;
-    watches_units = watches_units || (is_absent && other.unclean && has_claimed_unit(service, *peer));
+  const bool goes_on = peer_is_ == Peer::lost || peer_is_ == Peer::unseen;
+  for (const UnfencedService& service : known_->services) {
+    if (peer_is_ == Peer::long_down && !service.is_marked) continue;
+    const bool asks = peer_is_ == Peer::late || follow_absence(service, peer);
+    watches_units = watches_units || (goes_on && has_claimed_unit(service.members, peer));
     for (const ObjectId& id : service.addresses) {
-      if (is_absent || state_.resources.at(id).is_taken_over()) unannounced_.insert(id);
       if (runs_here(id)) {
-        heard_.erase(id);
+        questions_.forget(id);
       } else if (asks) {
-        wanted.push_back(address_of(id));
+        wanted.push_back(id);
       }
     }
   }
+  if (peer_is_ != Peer::late) follow_clones(peer);
+  watches_units = watches_units || (goes_on && has_claimed_unit(known_->clones, peer));
+  questions_.does_peer_answer() ? life_.ask(peer) : life_.forget();
   if (!executor_.is_connected()) return;
-  if (!wanted.empty() || watches_units) ask(std::move(wanted));
-  if (!is_absent) announce(*peer);
+  if (!wanted.empty() || watches_units) questions_.ask(wanted, known_->units);
+  if (peer_is_ != Peer::long_down) witness_.ask(known_->places);
 }
 
 bool StatelessTakeover::runs_here(const ObjectId& id) const {
@@ -79,140 +154,113 @@ bool StatelessTakeover::is_in_standby() const {
   return node_options(*config_.effective().node(self())).standby;
 }
 
-bool StatelessTakeover::is_overdue(NodeId peer) {
-  const auto heard = peer_.last_heard(peer);
-  if (!heard || state_.node(peer).membership != Membership::joined) return false;
-  if (now() >= *heard + heartbeat_overdue) return true;
-  step_.wake_at(*heard + heartbeat_overdue);
-  return false;
-}
-
-bool StatelessTakeover::follow_absence(const StatelessService& service, NodeId peer) {
+Hearing StatelessTakeover::hearing_of(const UnfencedService& service, NodeId peer, std::set<ObjectId>& held_back) {
+  // A frozen node's kernel still answers.
+  const bool ignores_peer =
+      !view_.sees(peer) && life_.is_silent(peer) && (!can_fencing_come(peer) || mutant::active("ST5"));
+  const bool is_first = peer_is_ == Peer::unseen && !has_begun(service.members) && !mutant::active("ST2");
   Hearing hearing = Hearing::silent;
+  bool is_out_of_reach = false;
   for (const ObjectId& id : service.addresses) {
-    if (!runs_here(id)) hearing = std::max(hearing, hearing_of(id, peer));
+    if (runs_here(id)) continue;
+    AddressQuestions::Verdict verdict = questions_.verdict_on(id, {ignores_peer, is_first});
+    if (verdict.link == InterfaceFault::no_interface && std::ranges::contains(service.late_addresses, id)) {
+      held_back.insert(id);
+      continue;
+    }
+    if (verdict.link == InterfaceFault::no_carrier && ignores_carrier(*config_.primitive(id))) continue;
+    if (verdict.hearing == Hearing::silent && yields_to(peer, id)) verdict.hearing = Hearing::asking;
+    is_out_of_reach = is_out_of_reach || verdict.link != InterfaceFault::none || verdict.is_peer;
+    hearing = std::max(hearing, verdict.hearing);
   }
-  if (!ties_ && state_.node(peer).unclean && has_claimed_unit(service, peer))
+  // The peer cannot start the whole service while this node keeps a part of it.
+  const auto may_run_here = [this](const ObjectId& id) { return state_.find(id, self())->may_run.has_value(); };
+  if (is_out_of_reach && std::ranges::any_of(service.members, may_run_here)) return Hearing::given_up;
+  if (!questions_.has_looked_for_ties() && has_claimed_unit(service.members, peer))
     hearing = std::max(hearing, Hearing::asking);
-  if (mutant::active("ST1")) hearing = Hearing::silent;
-  const bool waivable = may_waive(service, peer);
-  // Until then the service counts as being on the lost node, so that nothing makes room for it here.
-  const bool waived = waivable && (hearing == Hearing::silent || has_begun(service));
-  for (const ObjectId& id : service.members) {
-    const bool is_claimed = !waivable && state_.find(id, peer)->may_run;
-    if (writer_.set_waiver(id, peer, is_claimed ? Hearing::none : hearing, waived)) step_.status_changed();
-  }
-  return wants_start(service, peer, waivable);
+  return mutant::active("ST1") ? Hearing::silent : hearing;
 }
 
-/// Only a node that has worked with its peer, and has then seen corosync lose it, goes on without evidence (S3e, S6).
-bool StatelessTakeover::may_waive(const StatelessService& service, NodeId peer) const {
-  const bool saw_loss = (peer_.saw_machine_loss() && peer_.had_common_join()) || mutant::active("ST2");
-  if (!state_.node(peer).unclean || !saw_loss || !view_.may_decide() || is_tied(service)) return false;
-  const bool holds_back = view_.sees(peer) || config_.fencing_is_cancelled(peer) || is_in_standby();
-  if (holds_back && !has_begun(service)) return false;
+bool StatelessTakeover::follow_absence(const UnfencedService& service, NodeId peer) {
+  std::set<ObjectId> held_back;
+  const Hearing hearing = hearing_of(service, peer, held_back);
+  const bool waivable = service.is_marked && may_waive(service.members, peer);
+  // Until then the service counts as being on the lost node, so that nothing makes room for it here.
+  const bool is_free = waivable && (hearing == Hearing::silent || has_begun(service.members));
+  bool wants_start = false;
+  for (const ObjectId& id : service.members) {
+    const ResourceOnNode& here = *state_.find(id, self());
+    const bool is_claimed = state_.find(id, peer)->may_run.has_value();
+    // A duetd that has started alone leaves no handover, so the next one marks what it finds.
+    if (peer_is_ == Peer::unseen && waivable && is_claimed && here.may_run && !here.took_over)
+      writer_.mark_taken_over(id, self());
+    // Without a claim a waiver only has the start marked as a takeover.
+    const bool was_on_peer = peer_is_ == Peer::assumed && service.is_harmless_twice && view_.may_decide() &&
+                             (here.took_over || state_.resources.at(id).last_node != self());
+    const bool stays = is_claimed && !waivable;
+    const Hearing own = held_back.contains(id) ? std::max(hearing, Hearing::unsent) : hearing;
+    set_waiver(id, peer, stays && hearing != Hearing::given_up ? Hearing::none : own,
+               is_claimed ? is_free : was_on_peer);
+    wants_start = wants_start || (!runs_here(id) && (!stays || here.may_run));
+  }
+  return wants_start && !is_in_standby();
+}
+
+/// An instance excludes nothing, so it waits for no address.
+void StatelessTakeover::follow_clones(NodeId peer) {
+  for (const ObjectId& id : known_->clones) {
+    const bool is_examined = questions_.has_looked_for_ties() || !has_claimed_unit({id}, peer);
+    set_waiver(id, peer, Hearing::none, is_examined && may_waive({id}, peer));
+  }
+}
+
+void StatelessTakeover::set_waiver(const ObjectId& id, NodeId peer, Hearing hearing, bool waived) {
+  if (writer_.set_waiver(id, peer, hearing, waived)) step_.status_changed();
+}
+
+bool StatelessTakeover::may_waive(const std::vector<ObjectId>& members, NodeId peer) const {
+  if (peer_is_ != Peer::lost && peer_is_ != Peer::unseen) return false;
+  if (std::ranges::any_of(members, [this](const ObjectId& id) { return questions_.is_tied(id); })) return false;
+  const bool is_back = peer_is_ == Peer::lost && view_.sees(peer) &&
+                       (can_fencing_come(peer) || now() < peer_.absent_since().value_or(now()) + limits::peer_silence);
+  const bool holds_back = is_back || config_.fencing_is_cancelled(peer) || is_in_standby();
+  if (holds_back && !has_begun(members)) return false;
   // The peer may have committed what is only prepared here, and knows no emergency change of this node.
   const auto allows = [&](const ClusterConfig& config) {
-    return !is_partly_left_alone(config, cluster_options(config), service);
+    return !is_partly_left_alone(config, cluster_options(config), members);
   };
   if (!allows(config_.effective()) || !allows(config_.committed())) return false;
   if (!state_.prepared) return true;
   const ClusterConfig& next = state_.prepared->entry.config;
-  return allows(next) && std::ranges::contains(stateless_services(next), service.members, &StatelessService::members);
+  const bool is_unchanged = std::ranges::contains(stateless_services(next), members, &StatelessService::members) ||
+                            std::ranges::contains(stateless_clones(next), members.front());
+  return is_unchanged && allows(next);
 }
 
-bool StatelessTakeover::has_claimed_unit(const StatelessService& service, NodeId peer) const {
-  return std::ranges::any_of(service.members, [&](const ObjectId& id) {
-    return state_.find(id, peer)->may_run && std::ranges::contains(units_.wanted, id);
+bool StatelessTakeover::has_claimed_unit(const std::vector<ObjectId>& members, NodeId peer) const {
+  return std::ranges::any_of(members, [&](const ObjectId& id) {
+    return state_.find(id, peer)->may_run && std::ranges::contains(known_->units.wanted, id);
   });
 }
 
-bool StatelessTakeover::is_tied(const StatelessService& service) const {
-  return ties_ && std::ranges::any_of(*ties_, [&](const ResourceFault& tie) {
-           return std::ranges::contains(service.members, tie.resource);
-         });
-}
-
-bool StatelessTakeover::has_begun(const StatelessService& service) const {
-  return std::ranges::any_of(service.members, [&](const ObjectId& id) { return state_.find(id, self())->took_over; });
-}
-
-bool StatelessTakeover::wants_start(const StatelessService& service, NodeId peer, bool waivable) const {
-  const ClusterConfig& config = config_.effective();
-  if (is_in_standby()) return false;
-  return std::ranges::any_of(service.members, [&](const ObjectId& id) {
-    return !runs_here(id) && (waivable || !state_.find(id, peer)->may_run) &&
-           !resource_options(config, *config.primitive(id)).stopped;
-  });
+bool StatelessTakeover::has_begun(const std::vector<ObjectId>& members) const {
+  return std::ranges::any_of(members, [&](const ObjectId& id) { return state_.find(id, self())->took_over; });
 }
 
 /// If a split finds an address on neither node, as during a move, both would hear silence at the same moment. So the
 /// node that had it last lets the other one go first.
 bool StatelessTakeover::yields_to(NodeId peer, const ObjectId& address) {
   const auto last = state_.resources.at(address).last_node;
-  const auto lost = peer_.absent_since();
-  if ((last ? *last == peer : self() < peer) || !lost || !state_.node(peer).unclean) return false;
-  const Instant until = *lost + view_.transport().gives_up_after;
-  if (now() < until) step_.wake_at(until);
-  return now() < until;
+  if ((last ? *last == peer : self() < peer) || (peer_is_ != Peer::lost && peer_is_ != Peer::assumed)) return false;
+  return !has_waited(view_.transport().gives_up_after);
 }
 
-Hearing StatelessTakeover::hearing_of(const ObjectId& address, NodeId peer) {
-  const auto found = heard_.find(address);
-  if (found == heard_.end()) return Hearing::asking;
-  const Heard& heard = found->second;
-  if (heard.hearing != Hearing::silent) return heard.hearing;
-  if (now() >= heard.at + silence_counts) return Hearing::asking;
-  step_.wake_at(heard.at + silence_counts);
-  // A machine that has answered may stall for as long as corosync would wait for it.
-  const bool is_short = heard.answered && heard.at < *heard.answered + view_.transport().gives_up_after;
-  return is_short || yields_to(peer, address) ? Hearing::asking : Hearing::silent;
-}
-
-FloatingAddress StatelessTakeover::address_of(const ObjectId& id) const {
-  const Primitive& primitive = *config_.primitive(id);
-  const auto nic = primitive.parameters.find("nic");
-  return {id, floating_address_of(primitive), nic == primitive.parameters.end() ? "" : nic->second};
-}
-
-void StatelessTakeover::ask(std::vector<FloatingAddress> addresses) {
-  // A question about the units alone has its own pause, which must not delay one for an address.
-  const Instant next = addresses.empty() ? next_question_ + slow_pause : next_question_;
-  const Instant due = asked_at_ ? *asked_at_ + question_expires : next;
-  if (now() < due) return step_.wake_at(due);
-  asked_at_ = now();
-  step_.execute(AskForAddresses{++question_, std::move(addresses), units_});
-  step_.wake_at(now() + question_expires);
-}
-
-void StatelessTakeover::heard(const AddressesHeard& reply) {
-  if (reply.question != question_ || !asked_at_) return;
-  const bool is_stale = now() > *std::exchange(asked_at_, std::nullopt) + question_expires;
-  next_question_ = reply.addresses.empty() ? now() : now() + slow_pause;
-  note_ties(reply.ties);
-  for (const AddressHeard& one : reply.addresses) {
-    if (one.hearing < Hearing::silent || (is_stale && one.hearing == Hearing::silent)) continue;
-    Heard& heard = heard_[one.resource];
-    heard.at = now();
-    if (one.hearing == Hearing::answered) heard.answered = now();
-    if (std::exchange(heard.hearing, one.hearing) != one.hearing) {
-      heard.since = now();
-      const std::string what = one.hearing == Hearing::silent ? "nobody answers for its address" : one.detail;
-      step_.log(Level::notice, formatted("{}: {}", one.resource, what));  // no agent's words, so none is hidden
-    }
-    if (one.hearing == Hearing::silent && now() < heard.since + quick_while_silent)
-      next_question_ = now() + quick_pause;
-    step_.trace(TraceKind::decision,
-                {{"rule", "address_heard"}, {"resource", one.resource}, {"what", hearing_word(one.hearing)}});
-  }
-}
-
-void StatelessTakeover::note_ties(const std::vector<ResourceFault>& ties) {
-  for (const ResourceFault& tie : ties) {
-    if (!ties_ || !std::ranges::contains(*ties_, tie.resource, &ResourceFault::resource))
-      step_.log(Level::warning, formatted("{}: {}", tie.resource, tie_text(tie.text)));  // it names only units
-  }
-  ties_ = ties;
+/// The next hello carries the record. If a join is cut short, the second one must come to the same result.
+void StatelessTakeover::follow_split() {
+  const auto is_open = [](const auto& one) { return one.second.is_taken_over(); };
+  const bool was_alone = state_.node(self()).split.started_alone && std::ranges::any_of(state_.resources, is_open);
+  const bool is_alone = peer_is_ < Peer::down && (was_alone || !peer_.had_common_join());
+  if (writer_.set_split(self(), {is_alone, witness_.has_heard_others()})) step_.status_changed();
 }
 
 /// Once the peer is known not to have an address, whichever node took it over.
@@ -225,17 +273,10 @@ void StatelessTakeover::announce(NodeId peer) {
     if (!here->probed || here->pending) return false;
     if (!runs_here(id)) return true;
     if (there.may_run || (!there.probed && !state_.node(peer).evidence)) return false;
-    due.push_back(address_of(id));
+    due.push_back(floating_address(*config_.primitive(id)));
     return true;
   });
   if (!due.empty()) step_.execute(AnnounceAddresses{std::move(due)});
-}
-
-void StatelessTakeover::forget_silences() {
-  asked_at_.reset();
-  next_question_ = {};
-  ties_.reset();
-  for (auto& [id, heard] : heard_) heard.hearing = Hearing::asking;
 }
 
 }  // namespace duet::node

@@ -12,6 +12,7 @@
 #include "core/fencing/unfencer.hpp"
 #include "core/node/services/group_channel.hpp"
 #include "core/node/services/local_config.hpp"
+#include "core/node/services/peer_hardware.hpp"
 #include "core/node/services/peer_tracker.hpp"
 #include "core/node/services/story.hpp"
 
@@ -40,6 +41,7 @@ struct Services {
   GroupChannel channel{observers, step, state, view};
   PeerTracker peer{observers, step};
   // A component that needs one of the following services keeps its own reference.
+  PeerHardware peer_hardware;
   Executor executor;
   Fencer fencer;
   Unfencer unfencer;

@@ -7,7 +7,9 @@
 #include "core/admin/admin.hpp"
 #include "core/base/format.hpp"
 #include "core/base/mutant.hpp"
+#include "core/fencing/decision.hpp"
 #include "core/model/config/dlm.hpp"
+#include "core/model/config/stateless.hpp"
 #include "core/model/options/option_names.hpp"
 #include "core/replica/membership.hpp"
 
@@ -70,8 +72,13 @@ void LocalConfig::refresh() {
   primitives_.clear();
   for (const Primitive& one : effective_.primitives) primitives_.emplace(one.id, &one);
   has_dlm_ = dlm_resource(effective_) != nullptr;
+  is_stateless_pair_ = duet::is_stateless_pair(effective_);
   plan_.invalidate();
   step_.status_changed();
+}
+
+bool LocalConfig::may_fence(bool quorate) const {
+  return !is_stateless_pair_ && may_fence_automatically(effective_, options_, quorate);
 }
 
 const Primitive* LocalConfig::primitive(std::string_view id) const {
@@ -112,7 +119,7 @@ std::optional<Error> LocalConfig::commit_obstacle() const {
                    formatted("start it: duet cluster start {}; if it does not join: duet status", name)};
     }
     const std::string first =
-        is_assumed ? formatted("start {},", name)
+        is_assumed || is_stateless_pair_ ? formatted("start {},", name)
         : options_.maintenance_mode
             ? formatted("bring {0} back, or fence it, which maintenance mode does not do: duet stonith fence {0};",
                         name)

@@ -29,6 +29,9 @@ class LocalConfig : public Observer {
   /// Looks in the effective configuration, without a walk through all of its resources.
   [[nodiscard]] const Primitive* primitive(std::string_view id) const;
   [[nodiscard]] bool has_dlm() const { return has_dlm_; }
+  [[nodiscard]] bool is_stateless_pair() const { return is_stateless_pair_; }
+  /// Whether this node would fence a lost peer by itself.
+  [[nodiscard]] bool may_fence(bool quorate) const;
   [[nodiscard]] std::optional<NodeId> peer() const;
   void refresh();
   /// Why no commit is possible now. It depends on the shared state, so both nodes agree.
@@ -68,6 +71,7 @@ class LocalConfig : public Observer {
   ClusterOptions options_;
   std::map<std::string_view, const Primitive*> primitives_;
   bool has_dlm_ = false;
+  bool is_stateless_pair_ = false;
 };
 
 }  // namespace duet::node

@@ -210,7 +210,8 @@ class Examiner {
   }
 
   void examine_started_units(const ReadinessSubject& subject) {
-    if (const auto tie = units_.tie_of(subject, false)) doubt(subject, tie_text(tie->text));
+    if (const auto tie = units_.tie_of(subject, false))
+      add({.resource = subject.resource, .text = tie_text(tie->text), .is_doubt = true, .bars_takeover = true});
     if (subject.may_start_at_boot()) return;
     for (const std::string& name : units_.leftovers_of(subject)) {
       // One that does not run may be a disabled resource, which is no subject.

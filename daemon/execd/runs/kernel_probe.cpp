@@ -3,8 +3,10 @@
 #include "daemon/execd/runs/kernel_probe.hpp"
 
 #include <algorithm>
+#include <filesystem>
 
 #include "core/agentapi/ocf_agent.hpp"
+#include "core/base/format.hpp"
 #include "core/model/config/known_agents.hpp"
 #include "platform/net/network.hpp"
 #include "platform/net/secondaries.hpp"
@@ -50,6 +52,22 @@ bool is_gone_from_kernel(const AgentRef& agent, const Attributes& parameters) {
   const AgentTraits& traits = traits_of(agent);
   if (traits.kind == AgentKind::route) return lacks_route(value("destination"), value("gateway"));
   return traits.kind == AgentKind::address && lacks_address(value(traits.parameter));
+}
+
+void remove_dead_interface_of(const AgentRef& agent, const Attributes& parameters) {
+  const AgentTraits& traits = traits_of(agent);
+  if (!traits.stop_needs_carrier) return;
+  const auto value = [&](const char* name) { return parameters.contains(name) ? parameters.at(name) : std::string{}; };
+  std::string name = value(traits.parameter);
+  if (name.empty()) name = value("vlan_interface") + "." + value("vlan_id");
+  auto netlink = net::NetlinkSocket::open();
+  const net::Network network = net::read_network().value_or(net::Network{});
+  const net::Link* link = network.find_link(std::string_view{name});
+  if (!netlink || link == nullptr || link->usable()) return;
+  // The agent marks the interfaces that are its own.
+  if (std::error_code ignored;
+      std::filesystem::exists(formatted("/run/resource-agents/{}.{}", agent.type, name), ignored))
+    static_cast<void>(net::remove_link(*netlink, link->index));
 }
 
 void keep_secondaries_of(const AgentRef& agent, const Attributes& parameters) {

@@ -197,6 +197,7 @@ void Operations::begin(Operation& operation) {
   if (operation.order.action == Action::stop) {
     const RunAgent order = starts_.in_force(operation.order);
     keep_secondaries_of(order.agent, order.parameters);
+    remove_dead_interface_of(order.agent, order.parameters);
   }
   begin_agent(operation);
 }

@@ -8,7 +8,7 @@ import time
 from harness import checkers, links
 from harness.runner import expect, figure
 from harness.watch import Watch
-from lab import fencehost
+from lab import fencehost, network
 from lab.settings import CLUSTER, PREFIX, VIP
 
 HEARTBEAT = "udp dport 5405"
@@ -34,14 +34,14 @@ def _stateless_without_fence_host(c):
 
 
 def test_takeover_without_a_fence_host(c):
-    """The group outlives its unplugged node, an ordinary resource waits, and the new copy stays after the return."""
+    """The group outlives its cut-off node, an ordinary resource waits, and the new copy stays after the return."""
     with _stateless_without_fence_host(c):
         c.duet("server1", "resource create data ocf:labtest:Puppet op monitor interval=10s")
         c.duet("server1", "resource move data server1 --wait=30")
         said = c.duet("server1", "simulate --down=server1 --fence-host-down", check=False).stdout
         expect("only its stateless services fail over (hagroup)" in said, said)
         with Watch(c) as watch:
-            c.server1.unplug()
+            network.drop_all(c.lab.settings, c.server1.port())
             c.wait_served("server4")
             figure("takeover without fencing", watch.stop(1).gap(), 4.5)
         said = c.duet("server4", "status").stdout
@@ -52,7 +52,7 @@ def test_takeover_without_a_fence_host(c):
         expect("without fencing" in said, "why does not tell of the takeover")
         expect("did not wait for its fencing" in c.duet("server4", "events --incidents").stdout, "no such incident")
         started, plugged = c.unit_start("server4"), c.now()
-        c.server1.plug()
+        network.stop_dropping(c.lab.settings)
         c.wait(lambda: not _holds(c, "server1") and not c.runs_haproxy("server1"), 30, "the old copy is gone")
         joined = c.first_line("server1", "duetd", "server4 has joined|server1 has joined", plugged)
         figure("from the join until the old address is gone",

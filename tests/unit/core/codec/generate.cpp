@@ -195,7 +195,7 @@ ResourceOnNode Generator::on_node() {
   out.failback_due = flip();
   out.outdated_parameters = u32();
   out.sibling_ran = flip();
-  out.hearing = static_cast<Hearing>(below(5));
+  out.hearing = static_cast<Hearing>(below(6));
   out.waived = flip();
   out.took_over = flip();
   out.recovers_from_hang = flip();
@@ -247,7 +247,9 @@ Fitness Generator::fitness() {
   }
   const auto disk = [this] { return SbdDisk{id(), id(), id(), id(), u32(), u32()}; };
   out.sbd = maybe<SbdReport>([&] { return SbdReport{flip(), id(), id(), u32(), list<SbdDisk>(3, disk)}; });
-  const auto notes = [this] { return list<ServiceNote>(3, [this] { return ServiceNote{id(), id(), id(), flip()}; }); };
+  const auto notes = [this] {
+    return list<ServiceNote>(3, [this] { return ServiceNote{id(), id(), id(), flip(), flip()}; });
+  };
   const auto file = [this] { return FileDigest{id(), id(), digest()}; };
   if (flip()) out.mute = {id()};
   if (flip()) out.uncheckable = {id()};
@@ -279,6 +281,7 @@ NodeState Generator::node_state() {
   out.joined_at = u64();
   out.evidence = maybe<Evidence>([this] { return evidence(); });
   out.why = text();
+  out.split = {flip(), flip()};
   return out;
 }
 
@@ -472,6 +475,7 @@ Snapshot Generator::snapshot() {
   Snapshot out;
   out.entries = list<ConfigEntry>(3, [this] { return entry(); });
   out.solo_base = position();
+  out.split = {flip(), flip()};
   out.state = state();
   return out;
 }
@@ -701,7 +705,7 @@ ExecRequest Generator::exec_request(std::size_t index) {
                                                    [this] {
                                                      return FloatingAddress{id(), text(), text()};
                                                    }),
-                             resource_survey()};
+                             resource_survey(), flip(), list<std::uint64_t>(3, [this] { return u64(); })};
     case 15:
       return AnnounceAddresses{list<FloatingAddress>(3, [this] { return FloatingAddress{id(), text(), text()}; })};
     case 16:
@@ -746,7 +750,11 @@ ExecReply Generator::exec_reply(std::size_t index) {
       return AddressesHeard{u64(),
                             list<AddressHeard>(3,
                                                [this] {
-                                                 return AddressHeard{id(), static_cast<Hearing>(below(5)), text()};
+                                                 return AddressHeard{id(),
+                                                                     static_cast<Hearing>(below(5)),
+                                                                     text(),
+                                                                     static_cast<InterfaceFault>(below(3)),
+                                                                     {u64()}};
                                                }),
                             resource_faults()};
     case 7:

@@ -26,7 +26,9 @@ duet_test(node_test LABEL unit
           resources/incident_log_test.cpp resources/move_reason_test.cpp
           resources/peer_loss_test.cpp resources/service_table_test.cpp resources/script_orders_test.cpp
           resources/operations_test.cpp resources/stateless_takeover_test.cpp
-          resources/orders_test.cpp resources/peer_hardware_test.cpp resources/retries_test.cpp
+          resources/address_questions_test.cpp resources/peer_life_test.cpp resources/split_witness_test.cpp
+          resources/takeover_rehearsal_test.cpp stateless_pair_test.cpp
+          resources/orders_test.cpp services/peer_hardware_test.cpp resources/retries_test.cpp
           resources/role_flaps_test.cpp resources/start_retries_test.cpp services/component_test.cpp
           services/corosync_view_test.cpp services/group_channel_test.cpp services/local_config_test.cpp
           services/older_peer_test.cpp services/step_context_test.cpp services/story_test.cpp services/timeline_test.cpp

@@ -90,12 +90,12 @@ void Pair::separate() {
   });
 }
 
-void Pair::alone(NodeId id) {
+void Pair::alone(NodeId id, bool waits_for_all) {
   separate();
   view_ = {id};
   ++ring_;
   events_.emplace_back(id, ViewChanged{ring_, {id}, {}, {id}});
-  events_.emplace_back(id, QuorumChanged{true, false, {id}, ring_});
+  events_.emplace_back(id, QuorumChanged{!waits_for_all, waits_for_all, {id}, ring_});
   run();
   advance(2s);
 }
@@ -157,6 +157,8 @@ void Pair::perform(NodeId id, const Command& command) {
     ++node.wait_cancellations;
   } else if (const auto* inquiry = std::get_if<AskForFarewell>(&command)) {
     node.inquiries.push_back(*inquiry);
+    if (node.inquiries_fail)
+      events_.emplace_back(id, FarewellAnswered{inquiry->question, fail(*node.inquiries_fail, "no farewell")});
   } else if (const auto* look = std::get_if<LookForProcess>(&command)) {
     if (!node.processes.contains(look->pid)) events_.emplace_back(id, ProcessEnded{look->pid});
   } else if (const auto* stopped = std::get_if<Stopped>(&command)) {
@@ -230,9 +232,14 @@ void Pair::execute(NodeId id, const ExecRequest& request) {
   if (const auto* trackers = std::get_if<RunTrackers>(&request)) node.tracked = *trackers;
   if (const auto* states = std::get_if<NotifyStates>(&request)) node.notified.append_range(states->states);
   if (const auto* ask = std::get_if<AskForAddresses>(&request)) {
-    ++node.questions;
+    if (!ask->of_neighbours) node.questions.push_back(*ask);
     AddressesHeard heard{ask->question, {}};
-    for (const FloatingAddress& one : ask->addresses) heard.addresses.push_back({one.resource, node.hears, {}});
+    for (const FloatingAddress& one : ask->addresses) {
+      const AddressHeard neighbours{one.resource, node.hears_neighbours ? Hearing::answered : Hearing::silent, {}};
+      heard.addresses.push_back(
+          ask->of_neighbours ? neighbours
+                             : AddressHeard{one.resource, node.hears, "what was heard", node.link, node.answerers});
+    }
     if (!ask->units.wanted.empty()) heard.ties = node.ties;
     events_.emplace_back(id, ExecReplied{heard});
   }
@@ -241,10 +248,12 @@ void Pair::execute(NodeId id, const ExecRequest& request) {
   }
   if (const auto* watch = std::get_if<WatchResource>(&request)) {
     node.watched.insert(watch->resource);
+    node.checks[watch->resource] = watch->check;
     node.slowed[watch->resource] = watch->unanswered_starts;
   }
   if (const auto* watch = std::get_if<UnwatchResource>(&request)) node.watched.erase(watch->resource);
   const auto* job = std::get_if<RunAgent>(&request);
+  if (job != nullptr && job->action == Action::start) node.start_meta[job->resource] = job->meta;
   if (job == nullptr) return;
   const std::string key = job->resource + " " + std::string{to_string(job->action)};
   if (job->op.valid()) node.operations.push_back(std::string{to_string(job->action)} + " " + job->resource);

@@ -48,13 +48,19 @@ struct PairNode {
   std::optional<std::string> stopped;
   int wait_cancellations = 0;
   std::vector<AskForFarewell> inquiries;
+  std::optional<Errc> inquiries_fail;          ///< absent: they get no answer
   std::set<std::uint32_t> processes;           ///< of commands, alive
   std::vector<ExamineReadiness> examinations;  ///< asked of its duet-execd
   std::map<ObjectId, std::uint32_t> slowed;    ///< `unanswered_starts` of the last watch
   std::optional<GateUnits> gate;               ///< as its duet-execd was last told
   std::vector<ResourceFault> ties;             ///< of its stateless units
   Hearing hears = Hearing::silent;             ///< when it asks for an address
-  int questions = 0;
+  InterfaceFault link = InterfaceFault::none;  ///< likewise
+  std::vector<std::uint64_t> answerers;        ///< likewise
+  bool hears_neighbours = true;
+  std::vector<AskForAddresses> questions;  ///< without those for the neighbours
+  std::map<ObjectId, Attributes> checks;   ///< of the last watch
+  std::map<ObjectId, Attributes> start_meta;
   std::vector<std::string> announced;
   RunTrackers tracked;                ///< as its duet-execd was last told
   std::vector<NotifyState> notified;  ///< of all orders
@@ -84,8 +90,8 @@ class Pair {
   void lose(NodeId lost, LeaveReason reason = LeaveReason::node_down);
   /// Both are without a view, and everything that was on its way is gone: a power cut of both.
   void separate();
-  /// `node` sees only itself, and is quorate.
-  void alone(NodeId node);
+  /// `node` sees only itself, and is quorate unless its corosync waits for the peer.
+  void alone(NodeId node, bool waits_for_all = false);
   /// The stream goes to `node` alone; nobody is told.
   void hear_only(NodeId node) { view_ = {node}; }
   void advance(Duration by, Duration in_steps_of = 100ms);

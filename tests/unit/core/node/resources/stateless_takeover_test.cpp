@@ -1,88 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // S26: when a stateless service starts beside a lost node, when it does not, and what follows the node's return.
-#include <algorithm>
-
-#include "core/health/status_model.hpp"
-#include "core/model/config/stateless.hpp"
-#include "core/model/reports/finding_codes.hpp"
 #include "core/policy/forecast.hpp"
-#include "tests/unit/core/node/pair.hpp"
+#include "tests/unit/core/node/stateless_pair.hpp"
 
 namespace duet::test {
 
-namespace {
-
-/// The stateless group `web` and the ordinary `db` run on `active`, and no fencing succeeds.
-struct StatelessPair : Pair {
-  explicit StatelessPair(bool beside_clone = false) {
-    meet();
-    for (const NodeId id : {n1, n4}) step(id, DetectionChanged{3300ms});
-    Primitive address = primitive("ip");
-    address.agent.type = "IPaddr2";
-    address.parameters["ip"] = "192.0.2.1";
-    Primitive proxy = primitive("proxy");
-    proxy.agent = {"systemd", "", "haproxy"};
-    const GroupPlace group{"web", {}, {}};
-    std::vector<ConfigEdit> edits{
-        CreateDevice{{"vmfence", "fence_xvm", {{"pcmk_host_map", "server1:vm1;server4:vm4"}}, {}, {}}},
-        CreateResource{address, group}, CreateResource{proxy, beside_clone ? std::nullopt : std::optional{group}},
-        CreateResource{primitive("db"), std::nullopt}, UpdateResource{"web", {}, marks, {}}};
-    if (beside_clone) {
-      edits.insert(edits.end(), {CreateClone{{"proxies", "proxy", {}}}, AddOrder{{"after", "proxies", "web"}},
-                                 AddColocation{{"with", "web", "proxies", Score::infinity()}}});
-    }
-    change(edits);
-    for (const char* id : {"web", "db"}) REQUIRE_FALSE(act(n1, MoveResource{id, active}).error);
-    advance(3s);
-    REQUIRE(runs_on("ip") == active);
-    fence_works = false;
-    for (const NodeId id : {n1, n4}) node(id).operations.clear();
-  }
-
-  void change(const std::vector<ConfigEdit>& edits) {
-    REQUIRE_FALSE(edit(n1, edits).error);
-    advance(2s);
-  }
-  /// Both nodes go on, and `second` hears of the split only when `first` has acted.
-  void split(NodeId first, Duration lasts = 1s) {
-    const NodeId second = first == n1 ? n4 : n1;
-    lose(second);
-    advance(lasts);
-    node(second).up = true;
-    lose(first);
-    node(first).up = true;
-  }
-  std::vector<std::string> changes(NodeId id) {
-    std::vector<std::string> all = node(id).operations;
-    std::erase_if(all, [](const std::string& one) { return one.starts_with("probe"); });
-    return all;
-  }
-  std::vector<Finding> health() {
-    const ClusterView view = node(other).core->view(now, {});
-    return status_model(view, plan_of(view)).reasons;
-  }
-  bool says(Code code, const std::string& text) {
-    return std::ranges::any_of(health(),
-                               [&](const Finding& one) { return one.code == code && one.text.contains(text); });
-  }
-
-  using Calls = std::vector<std::string>;
-  const Attributes marks{{"requires", "nothing"}, {stateless_mark_name, "true"}};
-  const NodeId active = GENERATE(n1, n4);  // n1 is the donor of a join
-  const NodeId other = active == n1 ? n4 : n1;
-};
-
-struct StatelessBesideClone : StatelessPair {
-  StatelessBesideClone() : StatelessPair{true} {}
-};
-
-}  // namespace
-
 TEST_CASE_METHOD(StatelessPair, "stateless: only that service starts, and nothing else changes", "[node][S26]") {
   lose(active);
-  advance(100ms);
+  pass(100ms);
   CHECK(changes(other) == Calls{"start ip", "start proxy"});
-  advance(30s);
+  pass(30s);
   CHECK(changes(other).size() == 2);
   CHECK(state(other).node(active).unclean);
   CHECK_FALSE(state(other).node(active).evidence);
@@ -90,7 +17,7 @@ TEST_CASE_METHOD(StatelessPair, "stateless: only that service starts, and nothin
   CHECK(edit(other, timeout_edit("30s")).error);
   CHECK(says(Code::resource_unfenced, "web runs on"));
   fence_works = true;
-  advance(70s);
+  pass(70s);
   CHECK(changes(other) == Calls{"start ip", "start proxy", "start db"});
   CHECK_FALSE(says(Code::resource_unfenced, ""));
 }
@@ -98,62 +25,62 @@ TEST_CASE_METHOD(StatelessPair, "stateless: only that service starts, and nothin
 TEST_CASE_METHOD(StatelessPair, "stateless: an answer or an unsent question means waiting", "[node][S26][ST1]") {
   const Hearing hearing = node(other).hears = GENERATE(Hearing::answered, Hearing::unsent);
   lose(active);
-  advance(20s);
+  pass(20s);
   CHECK(changes(other).empty());
-  CHECK(node(other).questions > 10);
+  CHECK(node(other).questions.size() > 10);
   CHECK(state(other).find("ip", other)->failures.empty());
   CHECK(says(Code::resource_unknown, hearing == Hearing::answered ? "still answers" : "cannot ask"));
   CHECK(says(Code::fencing_needs_person, "db waits for an administrator"));
   CHECK_FALSE(says(Code::fencing_needs_person, "web"));
   node(other).hears = Hearing::silent;
-  advance(1500ms);
+  pass(1500ms);
   CHECK(changes(other).empty() == (hearing == Hearing::answered));  // one silence does not outweigh an answer
-  advance(10s);
+  pass(10s);
   CHECK(changes(other) == Calls{"start ip", "start proxy"});
 }
 
 TEST_CASE_METHOD(StatelessPair, "stateless: a unit that would start a resource waits for the fencing", "[node][S26]") {
   node(other).ties = {{"proxy", ResourceFault::Kind::tie, "systemd would also start db.service"}};
   lose(active);
-  advance(20s);
+  pass(20s);
   CHECK(changes(other).empty());
   CHECK_FALSE(says(Code::resource_unknown, "starts without fencing"));
   SECTION("or for the repair of the unit") {
     node(other).ties.clear();
-    advance(5s);
+    pass(5s);
     CHECK(changes(other) == Calls{"start ip", "start proxy"});
   }
   SECTION("and starts after it") {
     fence_works = true;
-    advance(70s);
+    pass(70s);
     CHECK(changes(other).size() == 3);
   }
 }
 
 TEST_CASE_METHOD(StatelessPair, "stateless: a tie that comes after the takeover stops only new starts", "[node][S26]") {
   lose(active);
-  advance(5s);
+  pass(5s);
   node(other).ties = {{"proxy", ResourceFault::Kind::tie, "systemd would also start db.service"}};
-  advance(5s);
+  pass(5s);
   CHECK(changes(other) == Calls{"start ip", "start proxy"});
   node(other).running["proxy"] = false;
-  advance(70s);
+  pass(70s);
   CHECK(std::ranges::count(changes(other), "start proxy") == 1);
 }
 
 TEST_CASE_METHOD(StatelessPair, "stateless: a survivor in standby promises no start", "[node][S26]") {
   change({SetNodeAttributes{{other}, {{"standby", "on"}}}});
   lose(active);
-  advance(10s);
+  pass(10s);
   CHECK_FALSE(says(Code::resource_unknown, "starts without fencing"));
   REQUIRE_FALSE(edit(other, {SetNodeAttributes{{other}, {{"standby", ""}}}}).error);
-  advance(5s);
+  pass(5s);
   CHECK(changes(other) == Calls{"start ip", "start proxy"});
 }
 
 TEST_CASE_METHOD(StatelessPair, "stateless: a conflict beside the unfenced peer may be that peer", "[node][S26]") {
   lose(active);
-  advance(5s);
+  pass(5s);
   ClusterView view = node(other).core->view(now, {});
   view.state.nodes.at(other).fitness.addresses.conflicts = {{"ip", "192.0.2.1 is also in use"}};
   const std::vector<Finding> reasons = status_model(view, plan_of(view)).reasons;
@@ -163,16 +90,16 @@ TEST_CASE_METHOD(StatelessPair, "stateless: a conflict beside the unfenced peer 
 }
 
 TEST_CASE_METHOD(StatelessPair, "stateless: the questions begin when the peer is overdue", "[node][S26]") {
-  advance(10s);
-  CHECK(node(other).questions == 0);
+  pass(10s);
+  for (const NodeId id : {n1, n4}) node(id).questions.clear();
   wire_cut = true;
-  advance(3s);
-  CHECK(node(other).questions > 0);
-  CHECK(node(active).questions == 0);
+  pass(3s);
+  CHECK(node(other).questions.size() > 3);
+  CHECK(node(active).questions.empty());
   CHECK(changes(other).empty());
 }
 
-TEST_CASE_METHOD(StatelessPair, "stateless: nothing starts without a loss that counts", "[node][S26][ST2]") {
+TEST_CASE_METHOD(StatelessPair, "stateless: nothing starts without a loss that counts", "[node][S26]") {
   SECTION("the attribute was removed") {
     change({UpdateResource{"web", {}, {{"requires", ""}}, {}}});
     lose(active);
@@ -188,11 +115,6 @@ TEST_CASE_METHOD(StatelessPair, "stateless: nothing starts without a loss that c
     step(other, StreamClosed{});
     node(active).up = false;
   }
-  SECTION("it boots alone, and its quorum is unblocked") {
-    node(active).up = false;
-    boot(other, "again");
-    alone(other);
-  }
   SECTION("maintenance of the cluster") {
     change({SetAttributes{AttributeScope::properties, {{"maintenance-mode", "true"}}}});
     lose(active);
@@ -206,7 +128,7 @@ TEST_CASE_METHOD(StatelessPair, "stateless: nothing starts without a loss that c
     lose(active);
     static_cast<void>(edit(other, {SetNodeAttributes{{other}, {{"maintenance", ""}}}}));
   }
-  advance(20s);
+  pass(20s);
   CHECK(changes(other).empty());
 }
 
@@ -228,11 +150,11 @@ TEST_CASE_METHOD(StatelessPair, "stateless: a takeover that is under way at the 
   node(other).hanging = {"proxy start"};
   split(other);
   meet();
-  advance(1s);
+  pass(1s);
   CHECK(changes(other) == Calls{"start ip", "start proxy"});
   node(other).hanging.clear();
   let_go(other);
-  advance(3s);
+  pass(3s);
   CHECK(changes(active) == Calls{"stop ip", "stop proxy"});
   CHECK((runs_on("ip") == other && runs_on("proxy") == other));
 }
@@ -248,21 +170,21 @@ TEST_CASE_METHOD(StatelessPair, "stateless: a copy that gives way waits for its 
   split(other);
   REQUIRE_FALSE(edit(other, {SetNodeAttributes{{other}, {{"standby", "on"}}}}).error);
   meet();
-  advance(2s);
+  pass(2s);
   CHECK(std::ranges::count(changes(other), "stop proxy") == 0);
   node(other).hanging.clear();
   let_go(other);
-  advance(3s);
+  pass(3s);
   CHECK(std::ranges::count(changes(other), "stop proxy") == 1);
 }
 
 TEST_CASE_METHOD(StatelessPair, "stateless: the takeover after a return is as quick as the first", "[node][S26]") {
   split(other);
   meet();
-  advance(3s);
+  pass(3s);
   node(active).operations.clear();
   lose(other);
-  advance(1s);
+  pass(1s);
   CHECK(changes(active) == Calls{"start ip", "start proxy"});
 }
 
@@ -274,14 +196,14 @@ TEST_CASE_METHOD(StatelessPair, "stateless: the second copy of a node that retur
   CHECK(says(Code::resource_unfenced, "proxy is active on"));
   // Nothing stops an unmanaged copy.
   REQUIRE_FALSE(edit(other, {UpdateResource{"proxy", {}, {{"is-managed", "false"}}, {}}}).error);
-  advance(1s);
+  pass(1s);
   CHECK(says(Code::resource_active_twice, "proxy"));
 }
 
 TEST_CASE_METHOD(StatelessPair, "stateless: a restarted duetd still takes over", "[node][S26]") {
   node(other).hears = Hearing::answered;
   lose(active);
-  advance(2s);
+  pass(2s);
   replace(other, node(other).core->handover());
   node(other).hears = Hearing::silent;
   alone(other);
@@ -292,7 +214,7 @@ TEST_CASE_METHOD(StatelessPair, "stateless: the old node asks before it restarts
   const Hearing hearing = node(active).hears = GENERATE(Hearing::answered, Hearing::silent);
   lose(other);
   node(active).running["ip"] = false;
-  advance(30s);
+  pass(30s);
   CHECK(node(active).running["ip"] == (hearing == Hearing::silent));
 }
 
@@ -302,16 +224,16 @@ TEST_CASE_METHOD(StatelessPair, "stateless: in a move that a split interrupts, t
   lose(other);
   node(active).hanging.clear();
   let_go(active);
-  advance(1s);
+  pass(1s);
   CHECK_FALSE(node(active).running["ip"]);
-  advance(10s);
+  pass(10s);
   CHECK(node(active).running["ip"]);
 }
 
 TEST_CASE_METHOD(StatelessPair, "stateless: the old node announces its address once it has fenced", "[node][S26]") {
   fence_works = true;
   lose(other);
-  advance(10s);
+  pass(10s);
   CHECK(node(active).announced == Calls{"192.0.2.1"});
 }
 
@@ -325,9 +247,9 @@ TEST_CASE_METHOD(StatelessBesideClone, "stateless: an address moves beside a clo
 
 TEST_CASE_METHOD(StatelessPair, "stateless: the records say that the service did not wait", "[node][S26]") {
   lose(active);
-  advance(5s);
+  pass(5s);
   fence_works = true;
-  advance(70s);
+  pass(70s);
   std::map<ObjectId, OutageRecord> records;
   for (const ClusterEvent& event : node(other).core->events(0)) {
     if (event.facts->outage && event.facts->outage->loss) records[event.subject] = *event.facts->outage;
@@ -348,6 +270,107 @@ TEST_CASE_METHOD(StatelessPair, "stateless: the forecast moves only that service
   const ClusterState end = forecast({config, lost, true, {}}).end;
   CHECK(end.find("proxy", other)->activity == Activity::running);
   CHECK(end.find("db", other)->activity == Activity::stopped);
+}
+
+TEST_CASE_METHOD(StatelessPair, "stateless: with fencing disabled an answer means waiting, too", "[node][S26]") {
+  disable_fencing();
+  node(other).hears = Hearing::answered;
+  lose(active);
+  pass(20s);
+  CHECK(changes(other) == Calls{"start db"});
+  CHECK(state(other).find("ip", other)->failures.empty());
+  node(other).hears = Hearing::silent;
+  pass(5s);
+  CHECK(changes(other) == Calls{"start db", "start ip", "start proxy"});
+}
+
+TEST_CASE_METHOD(StatelessPair, "stateless: with fencing disabled the new copy stays, unless it has state",
+                 "[node][S26]") {
+  const bool has_state = GENERATE(false, true);
+  disable_fencing();
+  change({UpdateResource{"db", {}, {{"target-role", "Stopped"}}, {}}});
+  if (has_state) change({CreateResource{primitive("data"), GroupPlace{"web", {}, {}}}});
+  for (const NodeId id : {n1, n4}) node(id).operations.clear();
+  split(other);
+  meet();
+  pass(3s);
+  CHECK(std::ranges::contains(changes(other), "stop ip") == has_state);
+  CHECK(std::ranges::contains(changes(active), "stop ip"));
+  CHECK(runs_on("ip"));
+}
+
+TEST_CASE_METHOD(StatelessPair, "stateless: a node that cannot have one address gives up the service", "[node][S26]") {
+  Primitive second = primitive("ip2");
+  second.agent.type = "IPaddr2";
+  second.parameters["ip"] = "192.0.2.2";
+  change({CreateResource{second, GroupPlace{"web", {}, {}}}});
+  if (GENERATE(false, true)) disable_fencing();
+  bool gives_up = true;
+  SECTION("it has no carrier") {
+    node(active).hears = Hearing::unsent;
+    node(active).link = InterfaceFault::no_carrier;
+  }
+  SECTION("the peer answers") {
+    peer_answers(active);
+    node(active).inquiries_fail = Errc::not_found;
+  }
+  SECTION("but not if another machine answers, or if the question has failed") {
+    node(active).hears = GENERATE(Hearing::answered, Hearing::unsent);
+    gives_up = false;
+  }
+  lose(other);
+  pass(3s);
+  CHECK(node(active).checks.at("ip2").contains("check-carrier"));
+  node(active).running["ip2"] = false;
+  pass(30s);
+  CHECK(node(active).running["ip"] != gives_up);
+  CHECK(node(active).running["proxy"] != gives_up);
+  node(active).hears = Hearing::silent;
+  node(active).link = InterfaceFault::none;
+  node(active).answerers.clear();
+  pass(6s);
+  CHECK((node(active).running["ip"] && node(active).running["proxy"] && node(active).running["ip2"]));
+}
+
+TEST_CASE_METHOD(StatelessPair, "stateless: a lost carrier of another address is left to the fencing", "[node][S26]") {
+  change({UpdateResource{"web", {}, {{"requires", ""}}, {}}});
+  lose(other);
+  pass(3s);
+  CHECK_FALSE(node(active).checks.at("ip").contains("check-carrier"));
+}
+
+TEST_CASE_METHOD(StatelessPair, "stateless: an earlier member may create the interface", "[node][S26]") {
+  disable_fencing();
+  change({CreateResource{primitive("vlan"), GroupPlace{"web", "ip", {}}}});
+  node(other).hears = Hearing::unsent;
+  node(other).link = InterfaceFault::no_interface;
+  node(other).operations.clear();
+  lose(active);
+  pass(3s);
+  CHECK((node(other).running["vlan"] && !node(other).running["ip"]));
+  node(other).hears = Hearing::silent;
+  node(other).link = InterfaceFault::none;
+  pass(2s);
+  CHECK(node(other).running["ip"]);
+}
+
+TEST_CASE_METHOD(StatelessPair, "stateless: long after a fencing the peer may have started alone", "[node][S26]") {
+  fence_works = true;
+  lose(other);
+  pass(20s);
+  REQUIRE(state(active).node(other).evidence);
+  node(active).hears = Hearing::answered;
+  node(active).running["ip"] = false;
+  pass(30s);
+  CHECK_FALSE(node(active).running["ip"]);
+  SECTION("it waits until the address is free") {
+    node(active).hears = Hearing::silent;
+  }
+  SECTION("or the service is stateless no longer") {
+    REQUIRE_FALSE(edit(active, {UpdateResource{"web", {}, {{"requires", ""}}, {}}}).error);
+  }
+  pass(6s);
+  CHECK(node(active).running["ip"]);
 }
 
 }  // namespace duet::test

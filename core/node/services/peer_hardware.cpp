@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // See peer_hardware.hpp.
-#include "core/node/resources/peer_hardware.hpp"
+#include "core/node/services/peer_hardware.hpp"
 
 #include <algorithm>
 
@@ -31,12 +31,17 @@ bool shows_addresses_gone(const Evidence& evidence, const ClusterConfig& config,
 
 }  // namespace
 
-void PeerHardware::remember(const NodeState& peer) {
-  for (const std::uint64_t address : peer.fitness.addresses.hardware) {
+void PeerHardware::remember(const std::vector<std::uint64_t>& reported) {
+  for (const std::uint64_t address : reported) {
     if (std::ranges::contains(known_, address)) continue;
-    if (known_.size() == 2 * AddressReport::hardware_max) known_.erase(known_.begin());
+    if (known_.size() == AddressReport::remembered_max) known_.erase(known_.begin());
     known_.push_back(address);
   }
+}
+
+bool PeerHardware::is_only_peer(const std::vector<std::uint64_t>& machines) const {
+  return !machines.empty() &&
+         std::ranges::all_of(machines, [this](std::uint64_t one) { return std::ranges::contains(known_, one); });
 }
 
 std::string PeerHardware::harmless_for(const ObjectId& resource, NodeId peer, const ClusterConfig& config,

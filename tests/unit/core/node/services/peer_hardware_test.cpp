@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // When an ARP answer with the peer's hardware address is no conflict.
-#include "core/node/resources/peer_hardware.hpp"
+#include "core/node/services/peer_hardware.hpp"
 
 #include "tests/catch.hpp"
 
@@ -13,9 +13,9 @@ TEST_CASE("peer hardware: harmless only if the peer cannot have the address", "[
   NodeState& peer = state.nodes[other];
   peer.fitness.addresses.hardware = {0x525400000001, 0x020000000002};
   node::PeerHardware hardware;
-  hardware.remember(peer);
+  hardware.remember(peer.fitness.addresses.hardware);
   peer.fitness = {};
-  hardware.remember(peer);
+  hardware.remember(peer.fitness.addresses.hardware);
   const auto harmless = [&] { return hardware.harmless_for("VIP", other, config, state, {}); };
   CHECK(harmless() == "525400000001 020000000002");
 
