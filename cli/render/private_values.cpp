@@ -12,6 +12,7 @@
 #include "core/agentapi/secrets.hpp"
 #include "core/base/ip_address.hpp"
 #include "core/base/text.hpp"
+#include "core/model/config/scripts.hpp"
 #include "core/model/options/service_check.hpp"
 
 namespace duet::cli {
@@ -158,6 +159,12 @@ std::size_t end_of_unknown_value(std::string_view text, std::size_t name, std::s
 }  // namespace
 
 void PrivateValues::add_setting(const std::string& name, const std::string& value) {
+  if (is_script_meta(name) && !script_meta_fault(name, value)) {
+    for (const auto& [setting, text] : read_settings(value).value_or(Attributes{})) {
+      if (setting == "url" || setting == "text") add_setting(setting, text);
+    }
+    return;
+  }
   if (value.empty() || value == hidden_text || is_secret_reference(value) || is_public_setting(name, value)) return;
   const bool has_public_host = name == check_url_name || name == "url" || name == "value";
   if (has_public_host && value.starts_with("http") && value.contains("://") && !value.contains('@')) {

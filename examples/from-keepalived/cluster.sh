@@ -8,10 +8,10 @@ duet resource create VIP ocf:duet:IPaddr2 ip=10.77.0.100 cidr_netmask=24 nic=eth
     tickle-clients=true
 # priority
 duet constraint location VIP prefers server1=101 server4=100
-# vrrp_script, track_script and weight
-duet resource track VIP haproxy process=haproxy interval=2s weight=2
 # keepalived leaves haproxy to systemd. With this line Duet runs it on both nodes, and restarts it if it dies or hangs.
 # Without failure-timeout, a node on which it could not start stays failed.
 duet resource create haproxy systemd:haproxy op monitor interval=2s meta failure-timeout=10s clone
+# vrrp_script, track_script and weight
+duet resource track VIP haproxy process=haproxy interval=2s weight=2
 # notify. Root must first permit the script on both nodes, with the line in the file readiness.conf beside this one.
 #   duet resource notify VIP any=report instance=web

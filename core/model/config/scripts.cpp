@@ -9,6 +9,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
+#include "core/model/config/known_agents.hpp"
 #include "core/model/config/members.hpp"
 #include "core/model/config/stateless.hpp"
 #include "core/model/options/service_check.hpp"
@@ -105,7 +106,9 @@ std::string carrier_list(const ClusterConfig& config, const ObjectId& unit) {
   std::size_t size = 0;
   for (const ObjectId& id : primitives_of(config, unit)) {
     const Primitive* member = config.primitive(id);
-    if (member == nullptr || !checks_carrier(*member) || size > carrier_list_max) continue;
+    // An unknown agent may make the interface of the later members, as for a VLAN. The idle node then has none.
+    if (member == nullptr || agent_kind(member->agent) == AgentKind::other || size > carrier_list_max) break;
+    if (!checks_carrier(*member) || resource_options(config, *member).stopped) continue;
     const auto nic = member->parameters.find("nic");
     const std::string link = nic == member->parameters.end() || nic->second.empty()
                                  ? floating_address_of(*member)

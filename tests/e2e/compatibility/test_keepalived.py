@@ -1,7 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""docs/from-keepalived.md: its steps on a pair that keepalived serves, and what it says about the result."""
+"""examples/from-keepalived on a pair that keepalived serves, and what docs/from-keepalived.md says about the result."""
 
-import re
 from pathlib import Path
 
 from harness import checkers
@@ -21,14 +20,6 @@ def _holders(c):
 
 def _wait_held(c, name, timeout=40):
     c.wait(lambda: _holders(c) == [name], timeout, f"only {name} has the address", 0.3)
-
-
-def _steps():
-    """[(nodes, script)] of the page's numbered steps."""
-    page = Path(ROOT, "docs/from-keepalived.md").read_text(encoding="utf-8")
-    steps = re.split(r"\n\d\. ", page[page.index("## Switching"):])[1:]
-    return [(("server4", "server1") if step.startswith("On both nodes") else ("server1",),
-             "\n".join(["set -e", "cd /root", *re.findall(r"^ {8}(\S.*)", step, re.MULTILINE)])) for step in steps]
 
 
 def _keepalived_returns(c):
@@ -56,9 +47,10 @@ def test_switch_and_differences(c):
     running = [c.unit_start(name) for name in c.nodes]
     c.duet("server1", "property set stonith-enabled=false")
     with Watch(c) as watch:
-        for names, script in _steps():
-            for name in names:
-                c.sh(name, script)
+        c.sh("server1", "duet property set maintenance-mode=true && /root/cluster.sh")
+        for name in ("server4", "server1"):
+            c.sh(name, "systemctl disable --now keepalived")
+        c.duet("server1", "property set maintenance-mode=false")
         watch.wait_served(30)
         watch.stop(1).check_exclusive()
     c.wait_started("VIP", "server1")

@@ -112,6 +112,11 @@ def test_process_url_and_interface(c):
         c.sh("server1", repair)
         _wait_held(c, "server1")
         expect(f"duet resource track front {line}\n" in c.duet("server1", "export cmd").stdout, line)
+    c.duet("server1", f"resource track front marked url=http://{server}/?t=s3cretMark text=s3cretText weight=1")
+    c.sh("server1", "rm -rf /root/report; mkdir /root/report; cd /root/report; duet report && tar xf *.tar*")
+    leaks = c.sh("server1", "grep -rl s3cret /root/report; setpriv --reuid=nobody --regid=duet-read --clear-groups "
+                            "sh -c 'duet status --full; duet events' | grep s3cret", check=False)
+    expect(not leaks, leaks)
     c.sh("server1", "duet export cmd >/root/all.sh && duet diff -f /root/all.sh")
     c.duet("server1", "resource delete front")
     for name in c.nodes:

@@ -43,6 +43,13 @@ TEST_CASE_METHOD(TrackingDaemon, "scripts: each line is exported as it was typed
   CHECK(view.effective == before);
 }
 
+TEST_CASE_METHOD(TrackingDaemon, "scripts: a resource with a tracker can be created again", "[cli]") {
+  for (int round = 0; round < 2; ++round) {
+    CHECK(duet(*this, "resource create extra ocf:heartbeat:Dummy --force").code == 0);
+    CHECK(duet(*this, "resource track extra up weight=2").code == 0);
+  }
+}
+
 TEST_CASE_METHOD(TrackingDaemon, "scripts: a mistake is refused with its cause", "[cli]") {
   for (const auto& [line, words] :
        std::vector<std::pair<std::string, std::string>>{{"track VIP /usr/bin/check", "track NAME PROGRAM"},

@@ -61,6 +61,14 @@ TEST_CASE("scripts: notify scripts imply one tracker of the group's carriers", "
   CHECK(trackers[0].is_implied());
   CHECK(trackers[0].test.at("interface") == "192.0.2.9,eth1");
   CHECK(notify_lines(config).back().is_group);
+  SECTION("not of a disabled address") {
+    config.primitives[1].meta["target-role"] = "Stopped";
+  }
+  SECTION("not of an interface that a member may make") {
+    config.primitives.push_back({"vlan", {"ocf", "heartbeat", "iface-vlan"}, {}, {}, {}});
+    config.groups[0].members = {"VIP", "vlan", "two"};
+  }
+  CHECK(trackers_of(config).at(0).test.at("interface") == "192.0.2.9");
 }
 
 TEST_CASE("scripts: only programs need a line of root's", "[model]") {
