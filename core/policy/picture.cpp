@@ -93,12 +93,6 @@ void Picture::add_resources() {
   std::map<std::string_view, std::vector<const LocationConstraint*>> locations;
   for (const LocationConstraint& item : input.config.locations) locations[item.resource].push_back(&item);
   for (const LocationConstraint& item : from_rules_) locations[item.resource].push_back(&item);
-  trackers_ = trackers_of(input.config);
-  std::map<std::string_view, std::vector<const Tracker*>> trackers;  // by group, or by primitive of no group
-  for (const Tracker& tracker : trackers_) {
-    const auto group = group_of.find(tracker.owner);
-    trackers[group == group_of.end() ? tracker.owner : group->second->id].push_back(&tracker);
-  }
 
   resources.reserve(input.config.primitives.size());
   for (const Primitive& primitive : input.config.primitives) {
@@ -107,9 +101,6 @@ void Picture::add_resources() {
     const auto group = group_of.find(primitive.id);
     resource.group = group == group_of.end() ? nullptr : group->second;
     resource.member.leads = resource.group == nullptr || members_.at(resource.group->id).front() == primitive.id;
-    if (const auto found = trackers.find(resource.group != nullptr ? resource.group->id : primitive.id);
-        found != trackers.end())
-      resource.trackers = found->second;
     resource.options = resource_options(input.config, options, primitive, resource.group);
     resource.unmanaged = options.maintenance_mode || !resource.options.managed || resource.options.maintenance;
     const auto state = input.state.resources.find(primitive.id);
@@ -179,6 +170,10 @@ void Picture::add_units() {
     if (fresh)
       units.push_back({resource.group, chains(resource.group->id, resource.is_role).at(resource.home.value_or(0))});
     resource.unit = unit->second;
+  }
+  for (Tracker& tracker : trackers_of(input.config)) {
+    const std::vector<Chain> owned = chains(tracker.owner, false);
+    if (!owned.empty()) units[resources[owned.front().front()].unit].trackers.push_back(std::move(tracker));
   }
 }
 

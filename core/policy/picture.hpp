@@ -90,7 +90,6 @@ struct Resource {
   const ResourceState* state = nullptr;              ///< never null
   std::vector<const ResourceOnNode*> on;             ///< per node, never null
   std::vector<const LocationConstraint*> locations;  ///< its own, its group's and its clone's
-  std::vector<const Tracker*> trackers;              ///< its own, or those of its group and all members
   std::vector<std::size_t> colocations;              ///< edges in which it follows
   std::vector<std::size_t> followers;                ///< edges in which others follow it
   std::vector<std::size_t> before;                   ///< order edges in which it is `then`
@@ -120,6 +119,7 @@ struct Resource {
 struct Unit {
   const Group* group = nullptr;
   std::vector<std::size_t> members;
+  std::vector<Tracker> trackers = {};  ///< of the group and of all members
 };
 
 class Picture {
@@ -162,7 +162,6 @@ class Picture {
   /// One for a primitive or group; of a clone, one for each instance or, with `promoted`, for each promoted role.
   [[nodiscard]] std::vector<Chain> chains(std::string_view id, bool promoted) const;
 
-  std::vector<Tracker> trackers_;
   std::deque<ResourceState> views_;
   std::deque<LocationConstraint> from_rules_;                  ///< one for each rule and each node on which it holds
   std::map<std::string_view, std::size_t> index_;              ///< the first resource of each primitive

@@ -45,13 +45,17 @@ class LargestAdvantage {
     return sum;
   }
 
-  void offer_trackers(const Resource& resource) {
-    for (const Tracker* tracker : resource.trackers) {
+  /// Priorities such as 101 and 100 are large one by one. If together they do not favour the node, a weight has
+  /// decided.
+  void offer_trackers(const Resource& resource, std::int64_t of_locations) {
+    for (const Tracker& tracker : board_.picture.units[resource.unit].trackers) {
       const auto weight_on = [&](std::size_t n) {
         const NodeId node = board_.picture.nodes[n].id;
-        return Score{weight_in_force(*tracker, verdict_on(board_.picture.input.state, *tracker, node))};
+        return Score{weight_in_force(tracker, verdict_on(board_.picture.input.state, tracker, node))};
       };
-      if (resource.counts_weight_of(*tracker)) offer(lead(weight_on), "the tracker ", tracker->name);
+      const std::int64_t advantage = resource.counts_weight_of(tracker) ? lead(weight_on) : 0;
+      if (advantage > 0 && of_locations <= 0 && kind_ == "constraint ") advantage_ = 0;
+      offer(advantage, "the tracker ", tracker.name);
     }
   }
 
@@ -94,8 +98,8 @@ std::string score_cause(const Board& board, const Chain& chain, std::size_t node
   for (const std::size_t i : chain) {
     const Resource& resource = board.resource(i);
     const std::int64_t of_locations = largest.offer_locations(resource);
+    largest.offer_trackers(resource, of_locations);
     largest.offer_colocations(resource);
-    largest.offer_trackers(resource);
     if (resource.is_role && i == chain.front())
       largest.offer(largest.own_lead(i) - of_locations, "its agent's promotion scores");
     stickiness += largest.lead(

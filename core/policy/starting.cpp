@@ -137,10 +137,10 @@ std::vector<Why> start_obstacles(const Assessment& facts, std::size_t resource, 
     if (!facts.at(resource, node).start_blockers[bit]) continue;
     out.push_back(why_of(static_cast<StartBlocker>(bit), picture, info, picture.nodes[node]));
   }
-  for (const Tracker* tracker : info.trackers) {
-    const TrackerVerdict verdict = verdict_on(picture.input.state, *tracker, picture.nodes[node].id);
+  for (const Tracker& tracker : picture.units[info.unit].trackers) {
+    const TrackerVerdict verdict = verdict_on(picture.input.state, tracker, picture.nodes[node].id);
     if (verdict.kind == TrackerVerdict::Kind::awaited)
-      out.push_back({Reason::tracker, verdict_sentence(*tracker, verdict, picture.nodes[node].name)});
+      out.push_back({Reason::tracker, verdict_sentence(tracker, verdict, picture.nodes[node].name)});
   }
   if (auto why = address_obstacle(*info.state)) out.push_back(std::move(*why));
   for (std::size_t other = 0; other < picture.nodes.size(); ++other) {

@@ -128,14 +128,14 @@ void add_node_health(const Resource& resource, const NodeInfo& node, NodeVerdict
 
 /// A tracker without a weight bars the whole group, as a fault does in keepalived's sync group.
 void add_trackers(const Picture& picture, const Resource& resource, const NodeInfo& node, NodeVerdict& verdict) {
-  for (const Tracker* tracker : resource.trackers) {
-    if (tracker->is_implied()) continue;
-    const TrackerVerdict tracked = verdict_on(picture.input.state, *tracker, node.id);
-    if (is_fault(*tracker, tracked)) {
-      forbid(verdict, {Reason::tracker, verdict_sentence(*tracker, tracked, node.name)},
-             formatted("repair what it tests, or: duet resource untrack {} {}", tracker->owner, tracker->name));
-    } else if (resource.counts_weight_of(*tracker)) {
-      verdict.score = verdict.score + Score{weight_in_force(*tracker, tracked)};
+  for (const Tracker& tracker : picture.units[resource.unit].trackers) {
+    if (tracker.is_implied()) continue;
+    const TrackerVerdict tracked = verdict_on(picture.input.state, tracker, node.id);
+    if (is_fault(tracker, tracked)) {
+      forbid(verdict, {Reason::tracker, verdict_sentence(tracker, tracked, node.name)},
+             formatted("repair what it tests, or: duet resource untrack {} {}", tracker.owner, tracker.name));
+    } else if (resource.counts_weight_of(tracker)) {
+      verdict.score = verdict.score + Score{weight_in_force(tracker, tracked)};
     }
   }
 }

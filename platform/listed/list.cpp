@@ -84,7 +84,8 @@ std::string_view add_script(const EntryWords& entry, ReadinessList& list) {
   if (has_user && (script.user.empty() || script.user.starts_with(':') || script.user.ends_with(':')))
     return "the user must be given as user=USER or user=USER:GROUP";
   if (!script.command.front().starts_with('/')) return "the path must be absolute";
-  if (entry.needs_shell) return "a script runs without a shell; write /bin/sh -c '...', or quote a mere argument so";
+  if (entry.needs_shell)
+    return "a script runs without a shell; put these commands into a file, or an argument into single quotes";
   return list.scripts.try_emplace(words[0] + ':' + words[1], script).second ? "" : "an earlier line has that name";
 }
 

@@ -70,7 +70,8 @@ class Functions:
          ("platform/process/child.cpp", "platform/process/child.hpp", "platform/process/run.cpp",
           "cli/shell/http_probe.cpp", "daemon/alertd/child_run.cpp", "daemon/execd/watches/checker.cpp",
           "daemon/execd/machine/password_check.cpp", "daemon/execd/sbd/sbd_disk_reader.cpp",
-          "daemon/execd/runs/supervised.cpp")),
+          "daemon/execd/runs/supervised.cpp", "daemon/execd/scripts/notifier.cpp",
+          "daemon/execd/scripts/notify_calls.cpp")),
         # duet-run links no library; the others move files that exist.
         (re.compile(r"(?<![\w.>])rename(?:at2?)?\s*\([^;]*,"), "write_whole_file()",
          ("platform/process/write_file.cpp", "daemon/execd/duet_run.cpp", "daemon/execd/runs/places.cpp",

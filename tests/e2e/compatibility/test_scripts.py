@@ -97,7 +97,7 @@ def test_process_url_and_interface(c):
     _add_link(c)
     start = "systemd-run --collect --unit=tracked /run/a-long-name-of-a-process 999"
     for name in c.nodes:
-        c.sh(name, f"cp /bin/sleep /usr/local/bin/nap; ln -sf /usr/local/bin/nap /run/a-long-name-of-a-process; {start}")
+        c.sh(name, f"ln -sf /bin/sleep /run/a-long-name-of-a-process; {start}")
     refused = c.duet("server1", "resource track front typo process=hapoxy", check=False)
     expect(refused.returncode == 107 and "would stop" in refused.stderr, refused.stdout + refused.stderr)
     server = BACKENDS["web2"]

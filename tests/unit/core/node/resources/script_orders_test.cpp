@@ -10,6 +10,7 @@ namespace {
 /// hagroup prefers n1 by one point.
 struct ScriptedPair : Pair {
   ScriptedPair() {
+    meet();
     tutorial();
     change(SetAttributes{AttributeScope::resource_defaults, {{"resource-stickiness", "0"}}});
     change(AddLocation{LocationConstraint{"first", "hagroup", n1, Score{101}}});
