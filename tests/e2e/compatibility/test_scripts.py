@@ -197,3 +197,24 @@ def test_scripts_are_kept_from_running(c):
     _wait_states(c, "server1", "BACKUP MASTER")
     _wait_states(c, "server4", "MASTER BACKUP MASTER BACKUP")
     c.duet("server1", "property unset run-notify-scripts")
+
+
+def test_without_peer_quorum_or_device(c):
+    """Trackers and notify scripts of a stateless service work beside a lost node, and on one that boots alone."""
+    _begin(c, "track alive /usr/bin/test ! -e /root/broken")
+    for words in ("resource delete hagroup --yes", "resource meta front requires=nothing",
+                  "stonith delete vmfence --yes", "resource track front alive", "resource notify front any=any"):
+        c.duet("server1", words)
+    _wait_states(c, "server4", "BACKUP")
+    c.server1.crash()
+    _wait_states(c, "server4", "BACKUP MASTER")
+    c.sh("server4", "touch /root/broken; sync -f /root")
+    _wait_states(c, "server4", "BACKUP MASTER FAULT")
+    c.server4.crash()
+    c.server4.start()
+    c.server4.wait_booted()
+    _wait_states(c, "server4", "FAULT")
+    _wait_said(c, "the tracker alive of front fails on server4", name="server4")
+    c.sh("server4", "rm /root/broken")
+    _wait_states(c, "server4", "FAULT BACKUP MASTER")
+    _wait_held(c, "server4")
