@@ -3,13 +3,11 @@
 #include "cli/formats/keepalived/conversion.hpp"
 
 #include <algorithm>
-#include <ranges>
 #include <set>
 
 #include "cli/formats/keepalived/service_commands.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/base/limits.hpp"
 #include "core/keepalived/permits.hpp"
 
 namespace duet::cli {
@@ -18,8 +16,6 @@ namespace {
 
 using keepalived::Conf;
 using keepalived::Finding;
-
-constexpr std::size_t most_imported_trackers = 100;
 
 /// Calls `visit` with every place of the Conf.
 void for_each_place(Conf& conf, const auto& visit) {
@@ -98,22 +94,6 @@ void add_services(const Conf& first, Conf& second, SecondFile second_file, Servi
   }
 }
 
-void note_whole_file(const Conf& first, const ServiceCommands& commands, keepalived::Findings& findings) {
-  const keepalived::Place place{first.files.front().path};
-  const auto check_limit = [&](std::size_t count, std::size_t limit, std::string_view what) {
-    if (count <= limit) return;
-    findings.push_back(
-        {keepalived::Fate::lost, place, formatted("it needs {} {}, and a cluster can have {}", count, what, limit)});
-  };
-  check_limit(commands.resources(), limits::resources, "resources");
-  check_limit(commands.trackers(), most_imported_trackers, "trackers");
-  if (commands.resources() == 0) return;
-  findings.push_back(
-      {keepalived::Fate::differs, place,
-       "VRRP: an address does not start while another machine answers for it. If only the heartbeats are "
-       "lost, it stays on one node"});
-}
-
 std::string permit_comments(const std::map<std::string, std::vector<std::string>>& permits) {
   const bool are_equal = permits.begin()->second == permits.rbegin()->second;
   std::string text;
@@ -157,9 +137,14 @@ KeepalivedImport convert_keepalived(const Conf& first_given, const Conf& second_
   for (const Finding& finding : second.findings) {
     if (!said.contains({finding.fate, finding.text})) imported.findings.push_back(finding);
   }
-  ServiceCommands commands{{first.node, second.node}};
+  ServiceCommands commands{{first.node, second.node}, imported.findings};
   add_services(first, second, second_file, commands, imported.findings);
-  note_whole_file(first, commands, imported.findings);
+  const keepalived::Place whole_file{first.files.front().path};
+  commands.check_limits(whole_file);
+  imported.findings.push_back(
+      {keepalived::Fate::differs, whole_file,
+       "VRRP: an address does not start while another machine answers for it. If only the heartbeats "
+       "are lost, it stays on one node"});
   std::ranges::stable_sort(imported.findings, {}, [&](const Finding& one) {
     return std::pair{order[one.place.file], one.place.line};
   });

@@ -4,11 +4,14 @@
 
 #include <algorithm>
 
+#include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/base/limits.hpp"
 #include "core/base/shell_word.hpp"
 #include "core/keepalived/statements.hpp"
+#include "core/model/config/scripts.hpp"
 
 namespace duet::cli {
 
@@ -36,6 +39,18 @@ std::vector<std::string> route_words(const keepalived::Route& route) {
   if (!route.device.empty()) words.push_back("device=" + route.device);
   words.append_range(route.parameters);
   return words;
+}
+
+Attributes settings_among(const std::vector<std::string>& words) {
+  Attributes settings;
+  for (const std::string& word : words) {
+    if (auto setting = name_value(word)) settings.insert(std::move(*setting));
+  }
+  return settings;
+}
+
+keepalived::Finding refusal(const keepalived::Place& place, std::string_view subject, const Error& error) {
+  return {keepalived::Fate::lost, place, formatted("{}: {}; it needs {}", subject, error.what, error.fix)};
 }
 
 }  // namespace
@@ -81,6 +96,17 @@ std::string ServiceCommands::add(const keepalived::Service& service, const Elect
   return id;
 }
 
+void ServiceCommands::check_limits(const keepalived::Place& place) {
+  const auto check = [&](std::size_t count, std::size_t limit, std::string_view what) {
+    if (count <= limit) return;
+    findings_.push_back(
+        {keepalived::Fate::lost, place, formatted("it needs {} {}, and a cluster can have {}", count, what, limit)});
+  };
+  check(resources_, limits::resources, "resources");
+  check(trackers_, script_lines_max, "trackers");
+  check(notify_lines_, script_lines_max, "resources with notify scripts");
+}
+
 std::string ServiceCommands::new_id(const std::string& wanted) {
   const int times = ++ids_[wanted];
   return times == 1 ? wanted : new_id(formatted("{}-{}", wanted, times));
@@ -109,16 +135,21 @@ void ServiceCommands::create(const std::string& id, Words words, const Words& me
 }
 
 void ServiceCommands::track(const std::string& id, const keepalived::Tracker& tracker) {
-  trackers_.insert(tracker.name);
   Words words{"resource", "track", id, tracker.name};
   if (!tracker.test.empty()) words.push_back(tracker.test);
   if (tracker.interval != 1s) words.push_back("interval=" + format_duration(tracker.interval));
-  if (tracker.timeout > 0s) words.push_back("timeout=" + format_duration(tracker.timeout));
+  if (tracker.timeout > 0s && !tracker.test.starts_with("process="))
+    words.push_back("timeout=" + format_duration(tracker.timeout));
   if (tracker.fall != 1) words.push_back(formatted("fall={}", tracker.fall));
   if (tracker.rise != 1) words.push_back(formatted("rise={}", tracker.rise));
   if (tracker.fails_at_first) words.emplace_back("init-fail=true");
   if (tracker.weight != 0) words.push_back(formatted("weight={}", tracker.weight));
   if (tracker.is_reversed) words.emplace_back("reverse=true");
+  if (const auto parsed = parse_tracker(id, tracker.name, settings_among(words)); !parsed) {
+    findings_.push_back(refusal(tracker.place, tracker.name, parsed.error()));
+    return;
+  }
+  ++trackers_;
   write(words);
 }
 
@@ -128,6 +159,11 @@ void ServiceCommands::notify(const std::string& id, const std::vector<keepalived
   Words words{"resource", "notify", id};
   for (const keepalived::Notify& one : notifies) words.push_back(formatted("{}={}", one.event, one.name));
   if (std::ranges::contains(notifies, "any", &keepalived::Notify::event)) words.push_back(owner);
+  if (const auto parsed = parse_notify_line(id, false, settings_among(words)); !parsed) {
+    findings_.push_back(refusal(notifies.front().place, "notify", parsed.error()));
+    return;
+  }
+  ++notify_lines_;
   write(words);
 }
 

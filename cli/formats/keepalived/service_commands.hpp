@@ -4,7 +4,6 @@
 
 #include <cstddef>
 #include <map>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -14,14 +13,16 @@ namespace duet::cli {
 
 class ServiceCommands {
  public:
-  explicit ServiceCommands(NodeNames nodes) : nodes_{std::move(nodes)} {}
+  /// What a cluster would refuse is left out, and added to `findings`.
+  ServiceCommands(NodeNames nodes, keepalived::Findings& findings) : nodes_{std::move(nodes)}, findings_{findings} {}
 
   /// Returns the id of its resource or group.
   std::string add(const keepalived::Service& service, const Election& election);
 
+  /// Adds a finding at `place` for each limit of a cluster that the commands exceed.
+  void check_limits(const keepalived::Place& place);
+
   [[nodiscard]] const std::string& text() const { return text_; }
-  [[nodiscard]] std::size_t resources() const { return resources_; }
-  [[nodiscard]] std::size_t trackers() const { return trackers_.size(); }
 
  private:
   using Words = std::vector<std::string>;
@@ -32,10 +33,12 @@ class ServiceCommands {
   void notify(const std::string& id, const std::vector<keepalived::Notify>& notifies, const std::string& owner);
 
   NodeNames nodes_;
+  keepalived::Findings& findings_;
   std::string text_;
   std::map<std::string, int> ids_;  ///< with the number of times that each was wanted
   std::size_t resources_ = 0;
-  std::set<std::string> trackers_;
+  std::size_t trackers_ = 0;
+  std::size_t notify_lines_ = 0;
 };
 
 }  // namespace duet::cli

@@ -58,6 +58,17 @@ TEST_CASE("import: a second keepalived.conf without a node's name is not overwri
   CHECK_THAT(duet(daemon, "apply -f " + one.path()).err, Catch::Contains("it is a keepalived.conf"));
 }
 
+TEST_CASE("import: more than a cluster can hold is a loss", "[cli][keepalived]") {
+  FakeDaemon daemon;
+  const auto import = [&](const std::string& count) {
+    const PlanFile file{"global_defs {}\n~SEQ(N, " + count +
+                        ") vrrp_instance v$N { virtual_ipaddress { 192.0.2.$N } notify /bin/true }"};
+    return duet(daemon, "import " + file.path());
+  };
+  CHECK(import("100").code == 0);
+  CHECK_THAT(import("101").out, Catch::Contains("101 resources with notify scripts, and a cluster can have 100"));
+}
+
 TEST_CASE("import: a copy's includes are looked for beside it, and a missing one is a loss", "[cli][keepalived]") {
   FakeDaemon daemon;
   const PlanFile part{keepalived_text("")};
