@@ -42,7 +42,7 @@ def test_switch_and_differences(c):
     for priority, node in zip((101, 100), c.nodes.values()):
         node.write("/etc/keepalived/keepalived.conf", conf.replace("priority 101", f"priority {priority}"))
         node.sh("systemctl enable --now haproxy && systemctl restart keepalived")
-    c.server1.write("/root/cluster.duet", (EXAMPLE / "cluster.sh").read_bytes().replace(b"set -eu\n", b""))
+    c.server1.write("/root/cluster.sh", (EXAMPLE / "cluster.sh").read_bytes(), 0o755)
     _wait_held(c, "server1")
     running = [c.unit_start(name) for name in c.nodes]
     c.duet("server1", "property set stonith-enabled=false")
