@@ -2,7 +2,7 @@
 // What one node's keepalived.conf means: its instances and sync groups, after keepalived's defaults and corrections.
 #pragma once
 
-#include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -65,7 +65,7 @@ struct Instance {
   Duration preempt_delay = {};
   bool needs_carrier = true;
   int announcements = 0;  ///< 0: the default
-  int refresh_seconds = 0;
+  std::optional<int> refresh_seconds = {};
   std::vector<Address> addresses = {};
   std::vector<Route> routes = {};
   std::vector<Notify> notifies = {};

@@ -21,7 +21,7 @@ bool take_timing(std::string_view keyword, const Statement& setting, Instance& i
     say(Fate::carried_over, formatted("arp_count={}", instance.announcements));
   } else if (keyword == "garp_master_refresh") {
     instance.refresh_seconds = number_in(setting, 1, 0, day, findings).value_or(0);
-    say(Fate::carried_over, formatted("arp_refresh={}", instance.refresh_seconds));
+    say(Fate::carried_over, formatted("arp_refresh={}", *instance.refresh_seconds));
   } else if (keyword == "garp_master_delay") {
     const int seconds = number_in(setting, 1, 0, day, findings).value_or(5);
     say(seconds > 0 && seconds <= 30 ? Fate::carried_over : Fate::differs,

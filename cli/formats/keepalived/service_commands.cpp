@@ -30,7 +30,7 @@ std::vector<std::string> address_words(const keepalived::Address& address, const
   if (!address.label.empty()) words.push_back("iflabel=" + address.label);
   words.append_range(address.parameters);
   if (instance.announcements > 0) words.push_back(formatted("arp_count={}", instance.announcements));
-  if (instance.refresh_seconds > 0) words.push_back(formatted("arp_refresh={}", instance.refresh_seconds));
+  if (instance.refresh_seconds) words.push_back(formatted("arp_refresh={}", *instance.refresh_seconds));
   return words;
 }
 
