@@ -19,8 +19,10 @@ constexpr Duration quick_while_silent = 10s;
 
 /// From a reply to the next question, so that no second has more than probes_per_second. One question may exceed that
 /// by itself, and the average then keeps to it unless a start is near.
-Duration pause_after(std::size_t addresses, bool is_start_near) {
-  const auto packets = static_cast<std::int64_t>(addresses * probe_rounds(addresses));
+Duration pause_after(const std::vector<AddressHeard>& asked, bool is_start_near) {
+  // After an answer, one more packet asks whether that machine is a proxy.
+  const bool was_answered = std::ranges::contains(asked, Hearing::answered, &AddressHeard::hearing);
+  const auto packets = static_cast<std::int64_t>(asked.size() * probe_rounds(asked.size())) + (was_answered ? 1 : 0);
   const auto allowed = static_cast<std::int64_t>(probes_per_second);
   if (packets > allowed && !is_start_near) return packets * Duration{1s} / allowed;
   const Duration least = Duration{1s} / std::max<std::int64_t>(allowed / packets, 1);
@@ -65,7 +67,7 @@ void AddressQuestions::heard(const AddressesHeard& reply) {
     is_start_near =
         is_start_near || (is_recent && (one.hearing == Hearing::silent || hardware_.is_only_peer(one.machines)));
   }
-  next_question_ = reply.addresses.empty() ? now() : now() + pause_after(reply.addresses.size(), is_start_near);
+  next_question_ = reply.addresses.empty() ? now() : now() + pause_after(reply.addresses, is_start_near);
 }
 
 void AddressQuestions::note(const AddressHeard& one) {

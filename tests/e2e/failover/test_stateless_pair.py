@@ -24,16 +24,17 @@ def _health(c, node):
 
 def _serving_on(c, node):
     """The first call of a lab makes the pair."""
-    if c.resource("vmfence") is not None or c.resource("haproxy") is None:
+    if not c.sh("server4", "ls /var/tmp/stateless", check=False):
         c.ready()
         c.pair()
         c.duet("server1", "resource delete hagroup --yes")
         c.duet("server1", "stonith delete vmfence --yes")
         said = c.duet("server1", f"init {CLUSTER} server4 --vip={VIP}/{PREFIX} --service=haproxy --stateless --wait")
         expect("fence device" not in said.stderr, said.stderr)
+        c.sh("server4", "touch /var/tmp/stateless; sync")
     c.wait_online(60)
-    c.duet("server1", f"resource move hagroup {node} --wait=30")
     c.wait(lambda: all(_health(c, name).get("state") == "ok" for name in c.nodes), 40, "a healthy pair", 0.3)
+    c.duet("server1", f"resource move hagroup {node} --wait=30")
     c.wait_served(node)
     c.wait_heartbeats()
 
@@ -95,7 +96,7 @@ def test_the_question_passes_a_filter_and_is_slow_enough(c):
     _serving_on(c, "server1")
     port = c.server4.port()
     c.lab.host(["nft", f"""table netdev rate {{ chain arps {{ type filter hook ingress device "{port}" priority 0;
-        ether type arp limit rate over 12/second burst 3 packets counter; }}; }}"""])
+        ether type arp limit rate over 10/second burst 5 packets counter; }}; }}"""])
     try:
         with links.dropping(c, "arp saddr ip != 10.77.0.0/24 drop; udp dport 5405"), Watch(c) as watch:
             c.wait(lambda: c.node_state("server1", "server4").get("unclean"), 20, "the split", 0.3)
