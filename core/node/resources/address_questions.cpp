@@ -73,6 +73,8 @@ void AddressQuestions::heard(const AddressesHeard& reply) {
 void AddressQuestions::note(const AddressHeard& one) {
   Heard& heard = heard_[one.resource];
   const Verdict verdict{one.hearing, one.link, hardware_.is_only_peer(one.machines)};
+  // A silence has not lasted while nobody asked.
+  if (one.hearing == Hearing::silent && now() > heard.at + question_expires) heard.since = now();
   heard.at = now();
   if (one.hearing == Hearing::answered) heard.answered = now();
   if (one.hearing == Hearing::answered && !verdict.is_peer) heard.stranger = now();

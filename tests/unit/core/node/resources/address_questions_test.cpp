@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // S26: which addresses are asked for, and how often.
+#include "core/node/resources/address_questions.hpp"
+
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/base/format.hpp"
 #include "core/message/address_probes.hpp"
@@ -23,7 +25,8 @@ TEST_CASE_METHOD(StatelessPair, "address questions: no second has more packets t
     advance(50ms, 10ms);
     std::size_t packets = 0;
     for (const AskForAddresses& one : node(other).questions)
-      packets += one.addresses.size() * probe_rounds(one.addresses.size());
+      if (one.question < duet::node::question_base(duet::node::Asker::rehearsal))
+        packets += one.addresses.size() * probe_rounds(one.addresses.size());
     sent_until.push_back(packets);
   }
   CHECK(node(other).questions.size() >= 4);

@@ -207,6 +207,7 @@ TEST_CASE_METHOD(StatelessPair, "stateless: a restarted duetd still takes over",
   replace(other, node(other).core->handover());
   node(other).hears = Hearing::silent;
   alone(other);
+  pass(2s);  // it does not know which node had the address last
   CHECK(changes(other) == Calls{"start ip", "start proxy"});
 }
 
