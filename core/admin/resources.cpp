@@ -7,7 +7,6 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
-#include "core/model/config/scripts.hpp"
 
 namespace duet::admin {
 
@@ -35,10 +34,7 @@ Error same_again(const ClusterConfig& config, const Primitive& now, const Create
   if (now.agent != asked.agent) difference.add("agent", now.agent.text(), asked.agent.text(), "");
   difference.attributes(now.parameters, asked.parameters);
   Difference meta;
-  // Trackers and notify scripts are added by later commands, so a script with all of them can be run again.
-  Attributes own = now.meta;
-  std::erase_if(own, [&](const auto& item) { return is_script_meta(item.first) && !asked.meta.contains(item.first); });
-  meta.attributes(own, asked.meta);
+  meta.attributes(now.meta, asked.meta);
   for (std::size_t i = 0; i < meta.lines.size(); ++i) {
     difference.lines.push_back(meta.lines[i]);
     difference.arguments.push_back("meta " + meta.arguments[i]);

@@ -24,6 +24,7 @@
 #include "core/model/config/clone.hpp"
 #include "core/model/config/group_order.hpp"
 #include "core/model/config/members.hpp"
+#include "core/model/config/scripts.hpp"
 #include "core/model/config/stateless.hpp"
 #include "core/model/options/option_names.hpp"
 #include "core/model/options/options.hpp"
@@ -88,7 +89,11 @@ Outcome<Exit> exists_already(Shell& shell, const Invocation& call, const Cluster
                     .fix = "choose another id",
                     .subject = wanted.id});
   }
-  auto lines = difference(*now, wanted);
+  // Trackers and notify scripts are added by later commands, and a script with all of them can be run again.
+  Primitive own = *now;
+  std::erase_if(own.meta,
+                [&](const auto& item) { return is_script_meta(item.first) && !wanted.meta.contains(item.first); });
+  auto lines = difference(own, wanted);
   const Group* group = config.group_of(wanted.id);
   if (place && (group == nullptr || group->id != place->group)) {
     lines.push_back(formatted("group: {} (now)  {} (asked)", group == nullptr ? "-" : group->id, place->group));

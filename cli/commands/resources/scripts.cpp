@@ -47,11 +47,11 @@ Outcome<Exit> resource_track(Shell& shell, const Invocation& call) {
     return usage_failure("the tracker has no name",
                          formatted("duet resource track {} NAME {}", call.args[0], shell_word(name)));
   }
-  const auto settings = DUET_TRY(parse_attributes(call.args_from(2)));
-  DUET_TRY(need_readable(parse_tracker(call.args[0], name, settings)));
   // An empty value would remove the attribute.
-  const std::string value = settings_text(settings.empty() ? Attributes{{"weight", "0"}} : settings);
-  return store_script_lines(shell, call, {{std::string{tracker_prefix} + name, value}});
+  const auto settings =
+      DUET_TRY(parse_attributes(call.args.size() > 2 ? call.args_from(2) : std::vector<std::string>{"weight=0"}));
+  DUET_TRY(need_readable(parse_tracker(call.args[0], name, settings)));
+  return store_script_lines(shell, call, {{std::string{tracker_prefix} + name, settings_text(settings)}});
 }
 
 Outcome<Exit> resource_untrack(Shell& shell, const Invocation& call) {

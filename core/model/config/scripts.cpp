@@ -74,7 +74,7 @@ Result<void> take_tracker_setting(const std::string& name, const std::string& va
 Result<Attributes> settings_of_meta(std::string_view value) {
   if (auto settings = read_settings(value)) return std::move(*settings);
   return fail(Errc::invalid_argument, formatted("'{}' is not a list of settings", escape_line(value, 80)), "",
-              "set it with duet resource track or duet resource notify");
+              "duet resource track ID NAME, or duet resource notify ID any=NAME");
 }
 
 Result<Tracker> stored_tracker(const ObjectId& owner, const std::string& name, std::string_view value) {

@@ -35,6 +35,7 @@ def _wait_states(c, name, states):
 def _begin(c, permitted="", nic="eth0"):
     """The address prefers server1 by one point. Root permits `any` and the given lines."""
     c.ready("server1")
+    c.pair()
     for node in c.nodes.values():
         node.write("/usr/local/bin/tell", TELL, 0o755)
         node.write("/etc/tmpfiles.d/told.conf", "d /run/told 0777\n")

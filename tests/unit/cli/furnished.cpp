@@ -31,15 +31,15 @@ FakeDaemon furnished() {
   daemon.view = tutorial_view();
   daemon.admind.answer = full_answer;
   const ClusterConfig first = daemon.view.effective;
-  for (const char* line :
-       {"property set no-quorum-policy=stop", "resource defaults update resource-stickiness=1",
-        "resource op defaults update timeout=1min", "node attribute server1 rack=7", "node utilization server1 cpu=4",
-        "stonith level add 1 server4 vmfence", "constraint location hagroup prefers server1=50",
-        "constraint order VIP then haproxy", "constraint colocation add haproxy with VIP",
-        "resource ban hagroup server4 lifetime=1h", "resource meta VIP priority=5",
-        "resource meta hagroup resource-stickiness=100", "resource utilization VIP cpu=1",
-        "alert create id=hook type=webhook url=https://one.example/ meta summary=true",
-        "alert recipient add hook id=ops value=https://two.example/ description=second"}) {
+  for (const char* line : {"property set no-quorum-policy=stop", "resource defaults update resource-stickiness=1",
+                           "resource op defaults update timeout=1min", "node attribute server1 rack=7",
+                           "node utilization server1 cpu=4", "stonith level add 1 server4 vmfence",
+                           "constraint location hagroup prefers server1=50", "constraint order VIP then haproxy",
+                           "constraint colocation add haproxy with VIP", "resource ban hagroup server4 lifetime=1h",
+                           "resource meta VIP priority=5", "resource meta hagroup resource-stickiness=100",
+                           "resource utilization VIP cpu=1", "resource track VIP old weight=1",
+                           "alert create id=hook type=webhook url=https://one.example/ meta summary=true",
+                           "alert recipient add hook id=ops value=https://two.example/ description=second"}) {
     const Printed done = duet(daemon, std::string{line});
     INFO(line << "\n" << done.err);
     REQUIRE(done.code == 0);

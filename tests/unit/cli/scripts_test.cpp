@@ -46,7 +46,7 @@ TEST_CASE_METHOD(TrackingDaemon, "scripts: each line is exported as it was typed
 TEST_CASE_METHOD(TrackingDaemon, "scripts: a resource with a tracker can be created again", "[cli]") {
   for (int round = 0; round < 2; ++round) {
     CHECK(duet(*this, "resource create extra ocf:heartbeat:Dummy --force").code == 0);
-    CHECK(duet(*this, "resource track extra up weight=2").code == 0);
+    CHECK(duet(*this, "resource track extra up").code == 0);
   }
 }
 

@@ -144,6 +144,10 @@ resource defaults
 resource defaults resource-stickiness=50
 resource defaults update resource-stickiness=50
 resource relations VIP --full
+resource track VIP up process=haproxy weight=2
+resource untrack VIP old
+resource notify VIP master=up instance=VI_1
+resource notify VIP none
 resource utilization VIP cpu=2
 tag create front VIP
 tag update front add haproxy --after=VIP
