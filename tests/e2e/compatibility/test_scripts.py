@@ -89,7 +89,8 @@ def test_tracked_script(c):
     _wait_held(c, "server1")
     c.wait_settled()
     expect("tracker:" not in c.duet("server1", "status --full").stdout, "the verdicts are left")
-    expect(not c.sh("server1", "pgrep duet-service", check=False) and not c.failed_actions(), c.text_status("server1"))
+    expect(SCRIPT not in c.sh("server1", "ps -e -o args="), "the tracker still runs")
+    expect(not c.failed_actions(), c.text_status("server1"))
 
 
 def test_process_url_and_interface(c):
