@@ -163,6 +163,7 @@ if [ "$1" -eq 0 ] && [ -d /run/systemd/system ]; then
         rm -f "$drop_in"
         rmdir --ignore-fail-on-non-empty "$(dirname "$drop_in")" || :
     done
+    rm -f /etc/systemd/system/keepalived.service.d/zz-duet-take-over.conf
     systemctl daemon-reload || :
 fi
 

@@ -29,6 +29,7 @@ duet_library(cli LAYER 11
           cluster/planned_job.cpp cluster/consent.cpp cluster/surveys.cpp cluster/init_files.cpp
           keepalived/import.cpp
           cluster/newcomer_files.cpp cluster/rollout_targets.cpp
+          keepalived/pair.cpp keepalived/take_over.cpp keepalived/hand_back.cpp
           configuration/backup.cpp configuration/pushed.cpp configuration/command_file.cpp
           configuration/declared_file.cpp
   DEPENDS cli_change listed)

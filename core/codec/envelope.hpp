@@ -39,6 +39,7 @@ enum class Kind : std::uint16_t {
   alert_reply = 0xD012,
   handover = 0xD013,
   farewell = 0xD014,
+  keepalived_facts = 0xD015,
 };
 
 inline constexpr std::size_t envelope_size = 8;

@@ -33,4 +33,13 @@ Result<MachineReply> decode_machine_reply(ByteView bytes) {
                                                     "reply of duet-execd");
 }
 
+Bytes encode(const KeepalivedFacts& facts) {
+  return v1::seal<v1::KeepalivedFacts>(v1::Kind::keepalived_facts, facts);
+}
+
+Result<KeepalivedFacts> decode_keepalived_facts(ByteView bytes) {
+  return v1::unseal<v1::KeepalivedFacts, KeepalivedFacts>(v1::Kind::keepalived_facts, bytes, transfer_size_max,
+                                                          "facts about keepalived");
+}
+
 }  // namespace duet

@@ -8,6 +8,7 @@
 
 #include "core/base/bytes.hpp"
 #include "core/base/result.hpp"
+#include "core/message/keepalived_facts.hpp"
 #include "core/message/machine.hpp"
 
 namespace duet {
@@ -25,5 +26,8 @@ inline constexpr std::size_t machine_body_max = transfer_size_max + 4096;
 [[nodiscard]] Bytes encode(const MachineReply& reply);
 /// As decode_machine_order().
 [[nodiscard]] Result<MachineReply> decode_machine_reply(ByteView bytes);
+
+[[nodiscard]] Bytes encode(const KeepalivedFacts& facts);
+[[nodiscard]] Result<KeepalivedFacts> decode_keepalived_facts(ByteView bytes);
 
 }  // namespace duet

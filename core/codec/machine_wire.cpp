@@ -33,11 +33,15 @@ static_assert(to_wire(duet::DrillFault::panic) == DRILL_FAULT_PANIC &&
               to_wire(duet::DrillFault::duetd) == DRILL_FAULT_DUETD &&
               to_wire(duet::DrillFault::resource) == DRILL_FAULT_RESOURCE);
 static_assert(to_wire(duet::SbdVerb::read) == SBD_VERB_READ && to_wire(duet::SbdVerb::report) == SBD_VERB_REPORT);
+static_assert(to_wire(duet::KeepalivedVerb::restore) == KEEPALIVED_VERB_RESTORE &&
+              to_wire(duet::KeepalivedStage::returned) == KEEPALIVED_STAGE_RETURNED);
 
 namespace {
 
 constexpr std::size_t sbd_variables_max = 16;
 constexpr std::size_t sbd_value_max = 1024;  // three paths
+constexpr as::List keepalived_list{4096};
+constexpr as::Bytes keepalived_path{4096};
 constexpr as::Bytes secret_lines{file_size_max(duet::FileKind::agent_secrets)};
 
 }  // namespace
@@ -149,6 +153,29 @@ DUET_MESSAGE(ControlSbd) {
   DUET_FIELD(check_watchdog);
 }
 
+DUET_MESSAGE(ControlKeepalived) {
+  DUET_FIELD(verb);
+  DUET_FIELD(scripts, keepalived_list, as::Text{});
+}
+
+DUET_MESSAGE(KeepalivedFile) {
+  DUET_FIELD(path, keepalived_path);
+  DUET_FIELD(text, as::Bytes{transfer_size_max});
+  DUET_FIELD(pattern, keepalived_path);
+  DUET_FIELD(is_executable);
+}
+
+DUET_MESSAGE(KeepalivedFacts) {
+  DUET_FIELD(stage);
+  DUET_FIELD(installed);
+  DUET_FIELD(running);
+  DUET_FIELD(config_id, keepalived_path);
+  DUET_FIELD(files, keepalived_list);
+  DUET_FIELD(fault);
+  DUET_FIELD(held, keepalived_list, as::name);
+  DUET_FIELD(edited, keepalived_path);
+}
+
 DUET_SECRET_MESSAGE(FileState) {
   DUET_FIELD(exists);
   DUET_FIELD(content, as::Bytes{transfer_size_max});
@@ -170,7 +197,7 @@ DUET_SECRET_MESSAGE(MachineOrder) {
                DUET_CASE(client_list, ClientList), DUET_CASE(reboot_machine, RebootMachine),
                DUET_CASE(change_file, ChangeFile), DUET_CASE(read_report, ReadReport), DUET_CASE(try_check, TryCheck),
                DUET_CASE(survey_files, SurveyFiles), DUET_CASE(accept_consent, AcceptConsent),
-               DUET_CASE(survey_resources, SurveyResources));
+               DUET_CASE(survey_resources, SurveyResources), DUET_CASE(control_keepalived, ControlKeepalived));
 }
 
 DUET_SECRET_MESSAGE(MachineReply) {

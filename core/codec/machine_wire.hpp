@@ -4,6 +4,7 @@
 
 #include "core/codec/admin_wire.hpp"
 #include "core/codec/planned_work_wire.hpp"
+#include "core/message/keepalived_facts.hpp"
 #include "core/message/machine.hpp"
 #include "proto/machine.pb.h"
 
@@ -17,6 +18,10 @@ template <>
 struct WireOf<duet::DrillFault> : WireEnum<DrillFault, duet::DrillFault::resource> {};
 template <>
 struct WireOf<duet::SbdVerb> : WireEnum<SbdVerb, duet::SbdVerb::report> {};
+template <>
+struct WireOf<duet::KeepalivedVerb> : WireEnum<KeepalivedVerb, duet::KeepalivedVerb::restore> {};
+template <>
+struct WireOf<duet::KeepalivedStage> : WireEnum<KeepalivedStage, duet::KeepalivedStage::returned> {};
 
 DUET_DECLARE_SECRET_MESSAGE(NodeFile);
 DUET_DECLARE_MESSAGE(ReadFile);
@@ -24,6 +29,8 @@ DUET_DECLARE_MESSAGE(ControlCluster);
 DUET_DECLARE_SECRET_MESSAGE(AddSecrets);
 DUET_DECLARE_MESSAGE(CauseFault);
 DUET_DECLARE_MESSAGE(ControlSbd);
+DUET_DECLARE_MESSAGE(ControlKeepalived);
+DUET_DECLARE_MESSAGE(KeepalivedFacts);
 DUET_DECLARE_MESSAGE(TryCheck);
 DUET_DECLARE_SECRET_MESSAGE(FileState);
 DUET_DECLARE_SECRET_MESSAGE(MachineOrder);

@@ -113,7 +113,8 @@ DUET_SECRET_MESSAGE(NodeRequest) {
                DUET_CASE(cause_fault, CauseFault), DUET_CASE(ask_duetd, AskDuetd), DUET_CASE(control_sbd, ControlSbd),
                DUET_CASE(share_clients, ShareClients), DUET_CASE(reboot_machine, RebootMachine),
                DUET_CASE(control_reboot, ControlReboot), DUET_CASE(change_file, ChangeFile),
-               DUET_CASE(read_report, ReadReport), DUET_CASE(job_list, JobList), DUET_CASE(control_job, ControlJob));
+               DUET_CASE(read_report, ReadReport), DUET_CASE(job_list, JobList), DUET_CASE(control_job, ControlJob),
+               DUET_CASE(control_keepalived, ControlKeepalived));
 }
 
 DUET_MESSAGE(AddressFact) {

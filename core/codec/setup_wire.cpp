@@ -129,6 +129,11 @@ DUET_MESSAGE(ControlJobOn) {
   DUET_FIELD_AS(control, value.request);
 }
 
+DUET_MESSAGE(ControlKeepalivedOn) {
+  DUET_FIELD(names, as::List{limits::nodes}, as::name);
+  DUET_FIELD(request);
+}
+
 DUET_SECRET_MESSAGE(SetupRequest) {
   DUET_FIELD(number);
   one_of<pass>(check, wire, value.body, "body", "a request that is known here",
@@ -141,7 +146,8 @@ DUET_SECRET_MESSAGE(SetupRequest) {
                DUET_CASE(cause_fault_on, CauseFaultOn), DUET_CASE(ask_duetd_on, AskDuetdOn),
                DUET_CASE(control_sbd_on, ControlSbdOn), DUET_CASE(control_reboot_on, ControlRebootOn),
                DUET_CASE(roll_out_file, RollOutFile), DUET_CASE(read_report_on, ReadReportOn),
-               DUET_CASE(control_job_on, ControlJobOn), DUET_CASE(supply_file, SupplyFile));
+               DUET_CASE(control_job_on, ControlJobOn), DUET_CASE(supply_file, SupplyFile),
+               DUET_CASE(control_keepalived_on, ControlKeepalivedOn));
 }
 
 DUET_MESSAGE(SetupProgress) {

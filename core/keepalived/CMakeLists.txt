@@ -3,4 +3,5 @@
 duet_library(keepalived LAYER 2
   SOURCES conf.cpp expansion.cpp instances.cpp keywords.cpp network.cpp permits.cpp programs.cpp scripts.cpp
           statements.cpp
+          stand_in.cpp
   DEPENDS base)

@@ -148,10 +148,25 @@ struct ControlSbd {
   bool check_watchdog = true;
 };
 
+/// The steps of `cluster take-over` from keepalived and of `hand-back`, in their order. Each can be repeated.
+enum class KeepalivedVerb : std::uint8_t {
+  survey,   ///< the reply has encoded KeepalivedFacts
+  begin,    ///< notes how it was started, and permits the scripts of this machine's own keepalived.conf
+  block,    ///< keepalived runs on, but nothing can start it again
+  halt,     ///< ends it so that it removes no address, tells its peer nothing and runs no script
+  elect,    ///< starts it without addresses, routes and notify scripts; it becomes master where the addresses are
+  restore,  ///< gives it its own configuration, and undoes `begin` and `block`
+};
+struct ControlKeepalived {
+  KeepalivedVerb verb{};
+  /// Of `begin`: the script names of both nodes. One that this machine's file lacks is permitted as /bin/true.
+  std::vector<std::string> scripts = {};
+};
+
 using MachineOrderBody =
     std::variant<StageFiles, SwitchFiles, DropFiles, ReadFile, ControlCluster, CheckPassword, ReadKey, TestHaproxy,
                  AddSecrets, CauseFault, ControlSbd, ClientList, RebootMachine, ChangeFile, ReadReport, TryCheck,
-                 SurveyFiles, AcceptConsent, SurveyResources>;
+                 SurveyFiles, AcceptConsent, SurveyResources, ControlKeepalived>;
 
 struct MachineOrder {
   std::uint64_t number = 0;  ///< chosen by duet-admind, repeated in the reply; replies may come in any order

@@ -97,7 +97,7 @@ struct DuetdAnswer {
 using NodeRequestBody =
     std::variant<PairByCode, PairByPassword, DescribeNode, StageChange, SwitchChange, DropChange, AskChange, ForgetNode,
                  ReadFile, ControlCluster, FetchFenceKey, AddSecrets, CauseFault, AskDuetd, ControlSbd, ShareClients,
-                 RebootMachine, ControlReboot, ChangeFile, ReadReport, JobList, ControlJob>;
+                 RebootMachine, ControlReboot, ChangeFile, ReadReport, JobList, ControlJob, ControlKeepalived>;
 
 struct NodeRequest {
   std::uint64_t number = 0;

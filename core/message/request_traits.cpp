@@ -3,7 +3,9 @@
 #include "core/message/request_traits.hpp"
 
 #include <algorithm>
+#include <array>
 #include <functional>
+#include <utility>
 
 #include "core/base/format.hpp"
 
@@ -12,6 +14,7 @@ namespace duet {
 namespace {
 
 constexpr Duration command_limit = 1min;
+constexpr Duration keepalived_step_limit = 5min;  // the start of a unit, and an election
 
 const char* word_for(ClusterVerb verb) {
   switch (verb) {
@@ -115,6 +118,13 @@ RequestTraits traits(const AskDuetd& /*request*/) {
 }
 RequestTraits traits(const ControlSbd& control) {
   return {word_for(control.verb), logged_if(changes_sbd(control.verb)), file_limit + question_limit};
+}
+RequestTraits traits(const ControlKeepalived& control) {
+  constexpr std::array words{
+      "examine keepalived", "permit the scripts of keepalived.conf", "keep keepalived from starting",
+      "end keepalived",     "start keepalived for an election",      "put keepalived back in charge"};
+  const bool changes = control.verb != KeepalivedVerb::survey;
+  return {words.at(std::to_underlying(control.verb)), logged_if(changes), changes ? keepalived_step_limit : file_limit};
 }
 RequestTraits traits(const ShareClients& /*request*/) {
   return {"keep the lists of clients", Logged::never, client_list_limit};
@@ -239,6 +249,11 @@ RequestTraits traits(const RollOutFile& file) {
 }
 RequestTraits traits(const SupplyFile& file) {
   return {formatted("send the file {} to {}", file.name, file.node), Logged::everywhere, command_limit};
+}
+RequestTraits traits(const ControlKeepalivedOn& passed) {
+  RequestTraits all = traits(passed.request);
+  all.text += " on " + spaced(passed.names);
+  return all;
 }
 template <class Request>
 RequestTraits traits(const OnNode<Request>& passed) {

@@ -117,10 +117,17 @@ using ControlRebootOn = OnNode<ControlReboot>;  ///< the node's job is `reboot`
 using ReadReportOn = OnNode<ReadReport>;        ///< the part is `answer`
 using ControlJobOn = OnNode<ControlJob>;        ///< the id of a job that has begun is `text`
 
-using SetupRequestBody =
-    std::variant<MakePairingCode, PairHosts, ForgetHosts, ListHosts, SetUpCluster, ControlNodes, ChangeCorosync,
-                 DistributeFenceKey, DescribeNodes, ReloadCorosync, UnblockQuorum, KeepSecret, CauseFaultOn, AskDuetdOn,
-                 ControlSbdOn, ControlRebootOn, RollOutFile, ReadReportOn, ControlJobOn, SupplyFile>;
+/// To all named nodes at once, because a keepalived takes over when its peer falls silent. The facts of a survey of one
+/// node are `answer` of the result.
+struct ControlKeepalivedOn {
+  std::vector<std::string> names;
+  ControlKeepalived request;
+};
+
+using SetupRequestBody = std::variant<MakePairingCode, PairHosts, ForgetHosts, ListHosts, SetUpCluster, ControlNodes,
+                                      ChangeCorosync, DistributeFenceKey, DescribeNodes, ReloadCorosync, UnblockQuorum,
+                                      KeepSecret, CauseFaultOn, AskDuetdOn, ControlSbdOn, ControlRebootOn, RollOutFile,
+                                      ReadReportOn, ControlJobOn, SupplyFile, ControlKeepalivedOn>;
 struct SetupRequest {
   std::uint64_t number = 0;
   SetupRequestBody body;

@@ -57,6 +57,18 @@ SetupResult supply_file(const Tools& tools, const SupplyFile& file) {
   });
 }
 
+SetupResult control_keepalived(Nodes& nodes, const ControlKeepalivedOn& wanted) {
+  SetupResult result;
+  ask_all(nodes, wanted.names, wanted.request, node_traits(wanted.request).limit,
+          [&](const std::string& name, const NodeAnswer& answer) {
+            const auto reply = part_of<FileState>(answer, name);
+            if (reply) result.answer = reply->content.view();
+            result.nodes.push_back({name, reply ? std::nullopt : std::optional{on_node(name, reply.error())}, {}, {}});
+          });
+  result.error = sum_up(result.nodes, "could not " + node_traits(wanted.request).text);
+  return result;
+}
+
 SetupResult answered_at_once() {
   return failed({Errc::invalid_argument, "this request is not a long-running command"});
 }
@@ -82,6 +94,7 @@ SetupResult carry_out(const Tools& tools, const SetupRequestBody& request) {
               (wanted.request.verb == SbdVerb::report ? out.answer : out.text) = file.content.view();
             });
           },
+          [&](const ControlKeepalivedOn& wanted) { return control_keepalived(tools.nodes, wanted); },
           [&](const ControlRebootOn& wanted) {
             return pass_on<RebootJob>(tools.nodes, wanted, [](auto& out, auto& job) { out.reboot = job; });
           },

@@ -12,6 +12,7 @@
 #include "core/message/request_traits.hpp"
 #include "core/model/state/sbd_report.hpp"
 #include "core/setup/corosync_format.hpp"
+#include "daemon/execd/machine/keepalived_control.hpp"
 #include "daemon/execd/machine/machine_reboot.hpp"
 #include "daemon/execd/machine/own_report.hpp"
 #include "daemon/execd/machine/secrets_in_use.hpp"
@@ -69,6 +70,12 @@ WorkerPool& survey_worker() {
 /// Reports do not share the thread of service tests, because a report runs `duet doctor`, which waits for such a test.
 WorkerPool& report_worker() {
   static WorkerPool* const worker = new WorkerPool{1, 2};
+  return *worker;
+}
+
+/// One thread keeps the steps in order. The end of keepalived must not wait for other work, or its peer takes over.
+WorkerPool& keepalived_worker() {
+  static WorkerPool* const worker = new WorkerPool{1, 4};
   return *worker;
 }
 
@@ -280,6 +287,13 @@ void MachineService::take(const Order& order, ControlSbd& body) {
     });
   });
   if (!taken) answer(order, fail(Errc::busy, "earlier requests are still waiting for a disk", "", "try again"));
+}
+
+void MachineService::take(const Order& order, ControlKeepalived& body) {
+  const bool taken = keepalived_worker().run([this, order, body] {
+    loop_.post([this, order, state = control_keepalived(settings_, body)] { answer_with(order, state); });
+  });
+  if (!taken) answer(order, fail(Errc::busy, "earlier requests about keepalived are still running", "", "try again"));
 }
 
 void MachineService::take(const Order& order, ClientList& body) {

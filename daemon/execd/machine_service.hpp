@@ -59,6 +59,7 @@ class MachineService {
   void take(const Order& order, TryCheck& body);
   void take(const Order& order, CauseFault& body);
   void take(const Order& order, ControlSbd& body);
+  void take(const Order& order, ControlKeepalived& body);
   void take(const Order& order, ClientList& body);
   void take(const Order& order, RebootMachine& body);
   void take(const Order& order, ChangeFile& body);

@@ -21,7 +21,7 @@ from boot, even before a cluster exists. A command runs to completion even if it
 
 It runs as user _duet_ without capabilities. For work that needs root it uses *duet-execd*(8), which checks passwords,
 installs _corosync.conf_, the keys and the secrets, and controls _corosync.service_ and _duetd.service_ on its behalf.
-For *cluster take-over* and *hand-back* it also controls _pacemaker.service_.
+For *cluster take-over* and *hand-back* it also controls _pacemaker.service_ or _keepalived.service_.
 
 # PAIRING
 

@@ -121,9 +121,17 @@ duet-admind runs these commands on all nodes that they affect. Files are changed
 	fails, Pacemaker gets the resources back. *--dry-run* only makes the checks; in a script it needs
 	*--yes* too.
 
+	On two paired machines with keepalived, it replaces that instead. It imports each node's _keepalived.conf_, permits
+	that file's scripts on that node, and forms, starts and enables the cluster. No address moves, and no notify script
+	runs. It is refused if the import would lose anything. If a step fails, keepalived is in charge again. *--dry-run*
+	shows the file of commands, and needs no *--yes*.
+
 *duet cluster hand-back* [--yes]
 	Give the resources back to the Pacemaker that they were taken over from. It continues with the configuration that
 	it had then.
+
+	After a take-over from keepalived, start that beside the addresses, and stop and disable the cluster. A resource
+	that _keepalived.conf_ lacks needs *--force*. A cluster that is stopped on both nodes is destroyed.
 
 *duet cluster node remove* _NODE_ [--yes]
 	Retire a node permanently. Its entry stays in the configuration for the replacement machine.

@@ -97,6 +97,8 @@ itself. Only the following requests exist, and none can specify a path to write,
   running unmonitored, and the other node will fence this one.
 - Enable or disable starting the cluster at boot.
 - Stop, start, enable or disable _pacemaker.service_, for *duet cluster take-over* and *hand-back*.
+- For the same commands, end and start _keepalived.service_, and permit the scripts of this machine's own
+  _keepalived.conf_. No request can name a program.
 - Read and write the settings of *sbd*(8), and enable or disable its unit. Only a fixed set of variables is accepted,
   and only disks that are initialised for sbd.
 - Destroy the cluster: stop it, disable it at boot, and move the configuration, the key and the state of duetd to a

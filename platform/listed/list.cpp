@@ -117,7 +117,8 @@ bool is_roots_alone(const std::filesystem::path& path) {
   return lstat(path.c_str(), &found) == 0 && found.st_uid == 0 && (found.st_mode & (S_IWGRP | S_IWOTH)) == 0;
 }
 
-/// Resolves the links of a path, provided that only root can have chosen where they lead.
+}  // namespace
+
 Result<std::filesystem::path> follow_roots_links(const std::filesystem::path& path) {
   constexpr int links_max = 40;  // the kernel's limit
   std::vector<std::filesystem::path> rest{path.begin(), path.end()};
@@ -145,6 +146,8 @@ Result<std::filesystem::path> follow_roots_links(const std::filesystem::path& pa
   }
   return walked;
 }
+
+namespace {
 
 /// Reads a listed file or tree within the limits of one entry.
 class ListedTree {

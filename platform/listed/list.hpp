@@ -44,6 +44,8 @@ struct ReadinessList {
 [[nodiscard]] Result<ReadinessList> read_list_and_places(const std::string& path);
 /// As read_without_links(), and not_permitted if a user other than root can change the file or its directory.
 [[nodiscard]] Result<std::string> read_roots_file(const std::string& path);
+/// Resolves the links of a path, provided that only root can have chosen where they lead.
+[[nodiscard]] Result<std::filesystem::path> follow_roots_links(const std::filesystem::path& path);
 /// What the nodes compare of a listed path: a file's content, or the names and digests of a directory's entries. Links
 /// are followed if every directory on the way to link and target is root's alone. Errors: as read_without_links().
 [[nodiscard]] Result<std::string> read_listed(const std::string& path);

@@ -8,6 +8,7 @@
 #include "cli/change/change.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/handlers.hpp"
+#include "cli/commands/keepalived/replacement.hpp"
 #include "cli/shell/waiting.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/config/dlm.hpp"
@@ -131,6 +132,7 @@ Outcome<void> return_to_pacemaker(Shell& shell, const Invocation& call) {
 }
 
 Outcome<Exit> cluster_hand_back(Shell& shell, const Invocation& call) {
+  if (replaces_keepalived(shell)) return hand_back_to_keepalived(shell, call);
   const auto managers = DUET_TRY(find_managers(shell));
   const auto cib = Pacemaker{shell}.last_cib();
   if (!cib || !cib_property(*cib, takeover_property)) {

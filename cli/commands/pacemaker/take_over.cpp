@@ -11,6 +11,7 @@
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/diagnosis/outlook.hpp"
 #include "cli/commands/handlers.hpp"
+#include "cli/commands/keepalived/replacement.hpp"
 #include "cli/commands/pacemaker/hand_back.hpp"
 #include "cli/commands/pacemaker/inheritance.hpp"
 #include "cli/shell/waiting.hpp"
@@ -192,6 +193,7 @@ class Takeover {
 }  // namespace
 
 Outcome<Exit> cluster_take_over(Shell& shell, const Invocation& call) {
+  if (replaces_keepalived(shell)) return take_over_keepalived(shell, call);
   const auto stage = DUET_TRY(takeover_stage(shell));
   if (stage == TakeoverStage::finished) {
     shell.note("duet is in charge already\n");

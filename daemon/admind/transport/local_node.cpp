@@ -111,6 +111,10 @@ NodeAnswer LocalNode::serve(const ControlSbd& request) {
   return answer_with(parts_.machine.order(request, file_limit));
 }
 
+NodeAnswer LocalNode::serve(const ControlKeepalived& request) {
+  return answer_with(parts_.machine.order(request, order_traits(request).limit));
+}
+
 NodeAnswer LocalNode::serve(const ShareClients& request) {
   clients_.receive(request);
   return NodeReplyBody{};

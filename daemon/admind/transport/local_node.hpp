@@ -55,6 +55,7 @@ class LocalNode {
   NodeAnswer serve(const CauseFault& request);
   NodeAnswer serve(const AskDuetd& request);
   NodeAnswer serve(const ControlSbd& request);
+  NodeAnswer serve(const ControlKeepalived& request);
   NodeAnswer serve(const ShareClients& request);
   NodeAnswer serve(const RebootMachine& request);
   NodeAnswer serve(const ChangeFile& request);

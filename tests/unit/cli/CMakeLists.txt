@@ -12,7 +12,7 @@ duet_test(cli_test LABEL unit
           reasons_test.cpp advised_commands_test.cpp
           agent_values_test.cpp change_review_test.cpp duplicates_test.cpp known_config_test.cpp
           json_input_test.cpp object_checks_test.cpp deleting_test.cpp watch_test.cpp alert_test.cpp
-          sbd_test.cpp health_promise_test.cpp scripts_test.cpp panic_device_test.cpp
+          sbd_test.cpp health_promise_test.cpp scripts_test.cpp panic_device_test.cpp replace_keepalived_test.cpp
           node_reboot_test.cpp init_again_test.cpp check_trial_test.cpp rollout_test.cpp covered_files_test.cpp
           edit_guard_test.cpp outage_rule_test.cpp preview_test.cpp slips_test.cpp backup_test.cpp guard_test.cpp
           command_file_test.cpp others_work_test.cpp look_alikes_test.cpp keepalived_import_test.cpp

@@ -43,6 +43,7 @@ class Generator {
   IpcReply ipc_reply(std::size_t index);
   CauseFault cause_fault();
   ControlSbd control_sbd();
+  ControlKeepalived control_keepalived() { return {static_cast<KeepalivedVerb>(below(6)), {id()}}; }
   MoveRecord move_record();
   OutageRecord outage();
   ClientList client_list();

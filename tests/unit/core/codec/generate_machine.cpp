@@ -152,6 +152,8 @@ MachineOrder Generator::machine_order(std::size_t index) {
       return {u64(), AcceptConsent{digest()}};
     case 18:
       return {u64(), resource_survey()};
+    case 19:
+      return {u64(), control_keepalived()};
     default:
       return {u64(), CheckPassword{name(), "p" + text()}};
   }

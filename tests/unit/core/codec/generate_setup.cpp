@@ -99,6 +99,8 @@ NodeRequest Generator::node_request(std::size_t index) {
         return JobList{{planned_job(), planned_job()}};
       case 21:
         return control_job();
+      case 22:
+        return control_keepalived();
       default:
         return AskDuetd{text()};
     }
@@ -232,6 +234,8 @@ SetupRequest Generator::setup_request(std::size_t index) {
       return {u64(), ControlJobOn{name(), control_job()}};
     case 19:
       return {u64(), SupplyFile{name(), id(), text()}};
+    case 20:
+      return {u64(), ControlKeepalivedOn{{name()}, control_keepalived()}};
     default:
       return {u64(), AskDuetdOn{name(), AskDuetd{text()}}};
   }

@@ -6,7 +6,7 @@ duet_test(execd_unit_test LABEL unit
           run_trace_test.cpp service_test_test.cpp unit_operation_test.cpp watches_test.cpp service_checks_test.cpp
           network_returns_test.cpp reloads_test.cpp sbd_test.cpp readiness_test.cpp readiness_list_test.cpp
           resource_survey_test.cpp hang_watch_test.cpp kernel_probe_test.cpp key_privacy_test.cpp
-          unit_gate_test.cpp tickler_test.cpp planned_moves_test.cpp scripts_test.cpp
+          unit_gate_test.cpp tickler_test.cpp planned_moves_test.cpp scripts_test.cpp keepalived_setup_test.cpp
   DEPENDS execd loop units message base service_check LINKS PkgConfig::SYSTEMD)
 set_source_files_properties(scripts_test.cpp PROPERTIES COMPILE_DEFINITIONS
   "DUET_SERVICE_CHECK=\"$<TARGET_FILE:duet-service-check>\";DUET_NOTIFY=\"$<TARGET_FILE:duet-notify>\"")
