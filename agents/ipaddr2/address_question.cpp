@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <ranges>
 
+#include "core/agentapi/address_probes.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
-#include "core/message/address_probes.hpp"
 #include "platform/net/neighbourhood.hpp"
 
 namespace duet::ipaddr2 {

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
+#include "core/agentapi/address_probes.hpp"
 #include "core/base/format.hpp"
-#include "core/message/address_probes.hpp"
 #include "core/model/config/stateless.hpp"
 
 namespace duet::node {

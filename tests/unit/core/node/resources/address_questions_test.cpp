@@ -2,9 +2,9 @@
 // S26: which addresses are asked for, and how often.
 #include "core/node/resources/address_questions.hpp"
 
+#include "core/agentapi/address_probes.hpp"
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/base/format.hpp"
-#include "core/message/address_probes.hpp"
 #include "tests/unit/core/node/stateless_pair.hpp"
 
 namespace duet::test {
