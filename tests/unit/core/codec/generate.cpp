@@ -475,7 +475,6 @@ Snapshot Generator::snapshot() {
   Snapshot out;
   out.entries = list<ConfigEntry>(3, [this] { return entry(); });
   out.solo_base = position();
-  out.split = {flip(), flip()};
   out.state = state();
   return out;
 }
@@ -492,6 +491,7 @@ Hello Generator::hello() {
   out.committed = link();
   out.prepared = maybe<ChainLink>(link);
   out.solo_base = position();
+  out.split = {flip(), flip()};
   out.evidence_against_you = maybe<Evidence>([this] { return evidence(); });
   return out;
 }
