@@ -34,9 +34,9 @@ struct KeepalivedFacts {
   bool running = false;
   std::string config_id = {};  ///< what its lines with `@` are compared with
   std::vector<KeepalivedFile> files = {};
-  std::optional<Error> fault = {};  ///< why `files` is empty
+  std::optional<Error> fault = {};     ///< why `files` is empty
   std::vector<std::string> held = {};  ///< the addresses of `files` that this machine has now
-  std::string edited = {};  ///< a file that has changed since the running keepalived has read it
+  std::string edited = {};             ///< a file that has changed since the running keepalived has read it
 };
 
 }  // namespace duet

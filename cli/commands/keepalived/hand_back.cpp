@@ -76,7 +76,7 @@ Objections check_known_to_keepalived(const ClusterConfig& config, const keepaliv
 Outcome<void> check_hand_back(Shell& shell, const Invocation& call, const KeepalivedPair& pair,
                               const ClusterConfig& config) {
   for (const KeepalivedNode& node : pair) {
-    if (!node.installed || node.stage == KeepalivedStage::untouched) {
+    if (!node.installed || (node.stage == KeepalivedStage::untouched && !node.running)) {
       return failure({.what = formatted("there is no keepalived to hand back to on {}", node.name),
                       .why = node.installed ? "duet has not replaced one there" : "it is not installed",
                       .fix = "this works only after 'duet cluster take-over', while keepalived is installed"});

@@ -55,8 +55,11 @@ Outcome<std::vector<std::string>> keepalived_node_names(Shell& shell) {
 bool replaces_keepalived(Shell& shell) {
   if (shell.machine().unit_active("pacemaker.service")) return false;
   const auto own = keepalived_facts_of(shell, shell.machine().host_name);
-  return own && (own->stage != KeepalivedStage::untouched || (own->installed && !Pacemaker{shell}.last_cib()) ||
-                 (own->running && !shell.machine().unit_active("duetd.service")));
+  if (own && own->stage != KeepalivedStage::untouched) return true;
+  if (!own || !own->installed) return false;
+  // A cluster that came from Pacemaker may have a keepalived beside it, for IPVS.
+  const auto cib = Pacemaker{shell}.last_cib();
+  return !cib || (own->running && !cib_property(*cib, takeover_property));
 }
 
 Outcome<keepalived::Conf> KeepalivedNode::conf() const {
@@ -77,7 +80,7 @@ Outcome<KeepalivedNode> survey_keepalived(Shell& shell, const std::string& node)
   const NodeFacts machine = described.nodes.empty() ? NodeFacts{} : described.nodes[0].facts.value_or(NodeFacts{});
   if (machine.version == oldest_release || setup::is_below_floor(machine.version)) {
     return failure({.what = formatted("{} has duet {}, which cannot replace keepalived", node, machine.version),
-                    .fix = "upgrade duet there first"});
+                    .fix = "upgrade that node first"});
   }
   const bool has_duetd = machine.examined && std::ranges::any_of(machine.examined->units, &UnitFact::active);
   auto facts = DUET_TRY(keepalived_facts_of(shell, node));

@@ -82,7 +82,7 @@ class KeepalivedTakeover {
       return failure({.code = Exit::data,
                       .what = "a part of keepalived's configuration cannot be carried over",
                       .detail = imported_.texts(keepalived::Fate::lost),
-                      .fix = "change or remove it, and reload keepalived; or move by hand, with: duet import"});
+                      .fix = "change or remove it, and reload keepalived; or move by hand, with: duet import FILE"});
     }
     for (const keepalived::Address& address : confs[0].addresses()) DUET_TRY(check_one_holder(pair_, address.ip));
     DUET_TRY(check_cluster());
@@ -165,7 +165,7 @@ class KeepalivedTakeover {
     if (config.primitives.empty() || (was_tried() && is_held(config))) return {};
     return failure({.what = formatted("the cluster {} has resources already", config.name),
                     .why = "a take-over puts the whole cluster in maintenance, and its way back stops it",
-                    .fix = "add keepalived's addresses by hand; duet import writes the commands"});
+                    .fix = "add keepalived's addresses by hand, with: duet import FILE"});
   }
 
   /// The resources of an earlier take-over are replaced. Fence devices, alerts and properties stay.
@@ -273,7 +273,7 @@ Outcome<Exit> take_over_keepalived(Shell& shell, const Invocation& call) {
   if (!repeats) DUET_TRY(ask());
   auto done = takeover.run();
   if (done) {
-    shell.note("duet is in charge; no address has moved. To go back: duet cluster hand-back\n");
+    shell.note("keepalived has been replaced; no address has moved. To go back: duet cluster hand-back\n");
     return ordered(shell, {});
   }
   Failure failed = std::move(done.error());

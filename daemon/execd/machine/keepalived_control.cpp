@@ -270,7 +270,7 @@ class KeepalivedSteps {
     if (process_ != 0) described.edited = DUET_TRY(file_edited_since_load(conf));
     if (encode(described).size() > transfer_size_max) {
       return fail(Errc::limit, formatted("keepalived's files have more than {} KiB", transfer_size_max / 1024), "",
-                  "remove their comments, or use: duet import");
+                  "remove their comments, or use: duet import FILE");
     }
     facts = std::move(described);
     return {};

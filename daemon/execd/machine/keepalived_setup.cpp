@@ -24,7 +24,7 @@ namespace {
 
 constexpr const char* record_name = "keepalived-take-over";
 constexpr auto stage_words = std::to_array<std::string_view>({"untouched", "begun", "halted", "returning", "returned"});
-constexpr std::string_view permit_mark = "  # from keepalived.conf; duet cluster hand-back removes it";
+constexpr std::string_view permit_mark = "  # from keepalived.conf, until a hand-back";
 
 Result<DurableDirectory> record_directory(const Settings& settings) {
   return DurableDirectory::make(settings.lib_directory, "duet-execd", 0700);
@@ -138,7 +138,7 @@ Result<void> check_keepalived_scripts(const keepalived::Conf& conf) {
   for (const auto& [name, script] : list.scripts) {
     if (const auto runnable = prepare_script(script); !runnable) {
       Error error = runnable.error();
-      error.what = "duet could not run a script of keepalived.conf: " + error.what;
+      error.what = "the cluster could not run a script of keepalived.conf: " + error.what;
       return std::unexpected{std::move(error)};
     }
   }

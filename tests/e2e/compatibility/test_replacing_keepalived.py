@@ -4,7 +4,8 @@ docs/replacing-keepalived.md describes them."""
 
 import contextlib
 
-from harness.keepalived_pair import (CONF, FAR_NETWORK, PASSWORD, Pair, active_active_conf, gateway_conf, haproxy_conf)
+from harness.keepalived_pair import (CONF, FAR_NETWORK, PASSWORD, Pair, active_active_conf, gateway_conf, haproxy_conf,
+                                     instance)
 from harness.runner import expect
 from harness.watch import Watch
 from lab.settings import VIP
@@ -79,7 +80,8 @@ def test_there_and_back(c):
             c.sh(name, "systemctl restart keepalived")
             permitted = c.sh(name, f"cat {LIST}")
             expect(f"note-state-{name}" in permitted and c.other(name) not in permitted, permitted)
-            told = c.sh(name, "journalctl -q; duet config; duet history; grep -rah . /var/log/duet* /var/lib/duet* | tr -cd '[:print:]'")
+            told = c.sh(name, "journalctl -q; duet config; duet history; "
+                              "grep -rah . /var/log/duet* /var/lib/duet* | tr -cd '[:print:]'")
             expect(PASSWORD not in told + str(preview) + str(done), f"{name} shows the password")
         _expect_in_charge(pair, "duet")
         c.wait(lambda: "Health: OK" in c.text_status("server1"), 30, "the health is OK", 0.5)
@@ -101,15 +103,22 @@ def test_there_and_back(c):
 
 
 def test_two_masters(c):
-    """Each node of an active/active pair keeps its address, in both directions."""
-    pair = Pair(c, active_active_conf).up()
-    c.wait(lambda: [len(pair.holds(name)) for name in c.nodes] == [1, 1] and "MASTER" in pair.states("server4").values(),
-           30, "each node has one address", 0.3)
+    """Each node of an active/active pair keeps its addresses, in both directions. One of them is of IPv6."""
+    def conf(first):
+        route = "    virtual_routes {\n        fd99::/64 dev eth0\n    }\n"
+        return active_active_conf(first) + instance("six", 53, 100 if first else 150, "fd77::100", route)
+
+    def ipv6():
+        return [c.sh(name, "{ ip -o -6 address; ip -6 route; } | grep -o 'fd77::100\\|fd99::\\|d0e7'", False).split()
+                for name in c.nodes]
+    pair = Pair(c, conf).up()
+    c.wait(lambda: [list(pair.states(name).values()).count("MASTER") for name in c.nodes] == [1, 2], 30,
+           "each instance is on its node", 0.3)
     with _unnoticed(pair):
-        _take_over(c)
-        _expect_in_charge(pair, "duet")
-        _hand_back(c)
-    _expect_in_charge(pair, "keepalived")
+        for command, manager in ((_take_over, "duet"), (_hand_back, "keepalived")):
+            command(c)
+            _expect_in_charge(pair, manager)
+            expect(ipv6() == [[], ["fd77::100", "fd99::"]], f"under {manager}: {ipv6()}")
 
 
 def test_hand_back_after_changes(c):

@@ -59,7 +59,8 @@ def gateway_conf(first):
     """Two networks in a sync group, with a route."""
     priority = 150 if first else 100
     route = f"    virtual_routes {{\n        {FAR_NETWORK} via 10.88.0.1 dev eth1\n    }}\n"
-    group = "vrrp_sync_group gateway {\n    group {\n        inside\n        outside\n    }\n" + _TRACK + _NOTIFY + "}\n"
+    members = "    group {\n        inside\n        outside\n    }\n"
+    group = "vrrp_sync_group gateway {\n" + members + _TRACK + _NOTIFY + "}\n"
     return (_HEAD % "" + group + instance("inside", 51, priority, VIP)
             + instance("outside", 52, priority, OUTSIDE_VIP, route, "eth1"))
 
