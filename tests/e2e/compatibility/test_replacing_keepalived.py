@@ -122,11 +122,15 @@ def test_two_masters(c):
 
 
 def test_hand_back_after_changes(c):
-    """A gateway that Duet has moved stays where it is under nopreempt, and keepalived can remove Duet's route. A
-    resource that keepalived lacks is refused. A stopped cluster is handed back too."""
+    """A gateway is taken over beside a backup in FAULT. Once Duet has moved it, it stays there under nopreempt, and
+    keepalived can remove Duet's route. A resource that keepalived lacks is refused. A stopped cluster can go back."""
     pair = Pair(c, lambda first: gateway_conf(first).replace("advert_int 1", "nopreempt"), outside=True).up()
+    c.sh("server4", "systemctl stop haproxy")
+    c.wait(lambda: set(pair.states("server4").values()) == {"FAULT"}, 20, "the backup is in FAULT", 0.3)
     with _unnoticed(pair):
         _take_over(c)
+    c.sh("server4", "systemctl start haproxy")
+    c.wait(lambda: set(pair.states("server4").values()) == {"BACKUP"}, 20, "the FAULT has ended", 0.3)
     c.duet("server1", "node standby server1 --wait")
     c.duet("server1", "node unstandby server1 --wait")
     _wait_holder(pair, "server4")
@@ -186,11 +190,13 @@ def test_refusals(c):
         expect(done.returncode == code if code else done.returncode != 0, done.stderr)
         expect(reason in done.stderr and PASSWORD not in done.stderr, done.stderr)
         expect(not c.sh("server1", f"ls /etc/corosync/authkey {LIST}", check=False), "something was changed")
+        c.sh("server4", "systemctl reset-failed")  # of the limit on starts
 
     c.sh("server4", f"echo '# edited' >>{CONF}")
     refused(f"server4: {CONF} has changed since")
     c.server4.write(CONF, haproxy_conf(False) + f"virtual_server {VIP} 81 {{\nreal_server 10.77.0.11 80 {{\n}}\n}}\n")
-    c.sh("server4", "systemctl restart keepalived")
+    # The lab's kernel may lack IPVS, so only the VRRP process runs.
+    c.sh("server4", "echo DAEMON_ARGS=--vrrp >/etc/default/keepalived; systemctl restart keepalived")
     refused("virtual_server", 65)
     c.server4.write(CONF, haproxy_conf(False), 0o666)
     c.sh("server4", "systemctl restart keepalived")
@@ -214,6 +220,7 @@ def test_refusals(c):
     done = _take_over(c, check=False)
     expect(done.returncode != 0 and "has resources already" in done.stderr, done.stderr)
     c.duet("server1", "resource delete marker --yes")
+    c.wait(lambda: not pair.holds("server4") and pair.calls("server4")[-1].endswith("BACKUP"), 20, "a backup", 0.3)
     with _unnoticed(pair):
         _take_over(c)
 
