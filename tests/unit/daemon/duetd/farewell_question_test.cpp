@@ -26,7 +26,7 @@ TEST_CASE("farewell question: each has one answer, and only a farewell is no err
     CHECK(answers.back().question == number);
     return answers.back().farewell;
   };
-  CHECK(ask(1).error().code == Errc::not_running);
+  CHECK(ask(1).error().code == Errc::disconnected);
   SetupResult result;
   std::string asked;
   std::unique_ptr<ipc::Server> server;
