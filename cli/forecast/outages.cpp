@@ -8,6 +8,7 @@
 #include "core/admin/admin.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/health/clones.hpp"
 #include "core/health/serving.hpp"
 #include "core/health/status_parts.hpp"

@@ -74,7 +74,8 @@ class Expander {
     std::string_view text = file.text;
     if (text.starts_with("\uFEFF")) text.remove_prefix(3);
     Place place{file.path};
-    if ((read_ += text.size()) > most_bytes) {
+    read_ += text.size();
+    if (read_ > most_bytes) {
       return fail_at(place, Errc::limit, formatted("the files have more than {} MiB", most_bytes >> 20U), import_less);
     }
     if (text.contains('\0')) {

@@ -148,7 +148,9 @@ class InstanceReader {
           continue;
         }
         const net::Family own = line.keyword().contains(':') ? net::Family::ipv6 : net::Family::ipv4;
-        if (list->keyword() == "virtual_ipaddress" && own != (family = family.value_or(own))) {
+        const bool is_advertised = list->keyword() == "virtual_ipaddress";
+        if (is_advertised && !family) family = own;
+        if (is_advertised && own != family) {
           note(findings_, Fate::differs, line,
                "it is left out, as keepalived 2 does: only virtual_ipaddress_excluded mixes IPv4 and IPv6");
         } else if (const auto address = read_address(line, interface, findings_)) {

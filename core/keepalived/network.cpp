@@ -82,7 +82,7 @@ std::optional<Address> read_address(const Statement& line, std::string_view inte
     } else if (option == "preferred_lft" && (value == "forever" || parse_number<std::uint32_t>(value))) {
       lifetime = value;
     } else if (option != "scope" || (is_ipv4 && value != "global" && value != "universe" && value != "0")) {
-      return lost(formatted("Duet's addresses have nothing for '{}'", trimmed(option + " " + value)));
+      return lost(formatted("Duet's addresses have nothing for '{}'", trimmed(formatted("{} {}", option, value))));
     }
     ++i;
   }

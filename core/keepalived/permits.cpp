@@ -51,6 +51,7 @@ std::vector<std::string> permit_lines(const Conf& conf, const std::vector<std::s
     if (is_script_name(name)) programs.emplace(name, Program{{"/bin/true"}});
   }
   std::vector<std::string> lines;
+  lines.reserve(programs.size());
   for (const auto& [name, program] : programs) {
     lines.push_back(formatted("{}{}{} {}", name, program.user.empty() ? "" : " user=", program.user,
                               join(program.words | std::views::transform(list_word), " ")));

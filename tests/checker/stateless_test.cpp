@@ -52,11 +52,10 @@ TEST_CASE("S26: a node that has booted alone may start only a stateless service"
   };
   const std::string silence = "11 n1/c decision rule=address_heard resource=ip what=silent\n";
   const std::string start = " n1/c op_begin resource=ip action=start op=3.1.1 mode=inplace\n";
-  for (const char* id : {"S1b", "S3e", "S6"}) {
-    CAPTURE(id);
-    check_limit(id, alone("@", "1") + silence + "12" + start, "ip>ip;", "other>other;");
-    check_limit(id, alone("ip>ip;", "1,2") + "@" + start, "37", "36.9");
-  }
+  const std::string id = GENERATE(as<std::string>{}, "S1b", "S3e", "S6");
+  CAPTURE(id);
+  check_limit(id, alone("@", "1") + silence + "12" + start, "ip>ip;", "other>other;");
+  check_limit(id, alone("ip>ip;", "1,2") + "@" + start, "37", "36.9");
   check_limit(
       "S26",
       alone("ip>ip;", "1") + "@ n1/c decision rule=address_heard resource=ip what=silent\n" + silence + "12" + start,

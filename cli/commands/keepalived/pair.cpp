@@ -64,6 +64,7 @@ bool replaces_keepalived(Shell& shell) {
 
 Outcome<keepalived::Conf> KeepalivedNode::conf() const {
   std::vector<keepalived::File> texts;
+  texts.reserve(files.size());
   for (const KeepalivedFile& file : files) texts.push_back({file.path, file.text, file.pattern, file.is_executable});
   auto read = fault ? std::unexpected{*fault} : keepalived::read_conf(texts, config_id);
   if (!read) {

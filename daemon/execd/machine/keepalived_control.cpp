@@ -50,7 +50,7 @@ constexpr std::string_view block_text =
 Result<std::string> output_of_tool(const std::string& name, Words words) {
   words.insert(words.begin(), {"/usr/bin/env", name});  // distributions differ in where `ip` is
   const auto run = DUET_TRY(run_to_end({.command = words, .limit = 2min, .errors = StandardError::with_output}));
-  const std::string output{trimmed(run.output)};
+  std::string output{trimmed(run.output)};
   if (run.end.succeeded()) return output;
   return fail(Errc::backend, formatted("'{}' has failed", join(std::span{words}.subspan(1), " ")),
               escape_line(output, 400));

@@ -26,7 +26,7 @@ constexpr const char* record_name = "keepalived-take-over";
 constexpr auto stage_words = std::to_array<std::string_view>({"untouched", "begun", "halted", "returning", "returned"});
 constexpr std::string_view permit_mark = "  # from keepalived.conf, until a hand-back";
 
-Result<DurableDirectory> record_directory(const Settings& settings) {
+Result<DurableDirectory> open_record_directory(const Settings& settings) {
   return DurableDirectory::make(settings.lib_directory, "duet-execd", 0700);
 }
 
@@ -46,7 +46,7 @@ std::vector<std::pair<std::string, std::string>> keepalived_options(const std::v
   constexpr std::string_view letters_with_value = "fisprcbSAugMt";
   std::vector<std::pair<std::string, std::string>> options;
   for (std::size_t i = 1; i < words.size(); ++i) {
-    const std::string word = words[i];
+    const std::string& word = words[i];
     const auto next = [&] { return i + 1 < words.size() ? words[++i] : ""; };
     if (word.starts_with("--")) {
       const std::size_t equals = word.find('=');
@@ -67,7 +67,7 @@ std::vector<std::pair<std::string, std::string>> keepalived_options(const std::v
 }  // namespace
 
 Result<KeepalivedRecord> read_keepalived_record(const Settings& settings) {
-  const auto directory = DUET_TRY(record_directory(settings));
+  const auto directory = DUET_TRY(open_record_directory(settings));
   if (!directory.has(record_name)) return KeepalivedRecord{};
   const std::string text = DUET_TRY(directory.read(record_name, listed_file_max));
   const auto lines = split_keeping_empty(text, '\n');
@@ -82,7 +82,7 @@ Result<KeepalivedRecord> read_keepalived_record(const Settings& settings) {
 Result<void> write_keepalived_record(const Settings& settings, const KeepalivedRecord& record) {
   const std::string text = formatted("{}\n{}\n{}\n{}\n", stage_words.at(std::to_underlying(record.stage)), record.path,
                                      record.config_id, record.was_enabled ? "enabled" : "disabled");
-  const auto directory = DUET_TRY(record_directory(settings));
+  const auto directory = DUET_TRY(open_record_directory(settings));
   return directory.write(record_name, text, 0600);
 }
 
