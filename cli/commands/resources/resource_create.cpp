@@ -186,15 +186,6 @@ Outcome<std::optional<Clone>> wanted_clone(const Invocation& call, ResourceWords
   return std::optional{std::move(clone)};
 }
 
-Goal goal_of(const ClusterConfig& config, const std::string& id) {
-  Goal goal;
-  goal.ids = primitives_of(config, id);
-  if (goal.ids.empty()) goal.ids = {id};
-  goal.named = id;
-  goal.say_where = true;
-  return goal;
-}
-
 struct Creation {
   const ClusterView& view;
   Primitive primitive;
@@ -250,6 +241,15 @@ Outcome<Exit> resource_create(Shell& shell, const Invocation& call) {
   Goal goal = goal_of(config, primitive.id);
   goal.stopped = call.has("disabled");
   return submit(shell, call, {.body = std::move(edits), .goal = std::move(goal)});
+}
+
+Goal goal_of(const ClusterConfig& config, const std::string& id) {
+  Goal goal;
+  goal.ids = primitives_of(config, id);
+  if (goal.ids.empty()) goal.ids = {id};
+  goal.named = id;
+  goal.say_where = true;
+  return goal;
 }
 
 Outcome<UpdateWords> parse_update_words(Shell& shell, const std::vector<std::string>& typed, std::string_view command) {

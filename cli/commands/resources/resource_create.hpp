@@ -4,6 +4,7 @@
 
 #include <vector>
 
+#include "cli/change/change.hpp"
 #include "cli/grammar/parse.hpp"
 #include "cli/shell/shell.hpp"
 #include "cli/words/arguments.hpp"
@@ -14,6 +15,9 @@ namespace duet::cli {
 /// `earlier` are the edits that come before them in the same commit.
 [[nodiscard]] Outcome<std::vector<ConfigEdit>> creation_edits(Shell& shell, const Invocation& call,
                                                               const std::vector<ConfigEdit>& earlier = {});
+
+/// What --wait waits for after a change of the resource, group or clone.
+[[nodiscard]] Goal goal_of(const ClusterConfig& config, const std::string& id);
 
 struct UpdateWords {
   ResourceWords words;

@@ -4,6 +4,7 @@
 
 #include "cli/change/change.hpp"
 #include "cli/commands/handlers.hpp"
+#include "cli/commands/resources/resource_create.hpp"
 #include "cli/words/arguments.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
