@@ -64,7 +64,7 @@ DUET_MESSAGE(ShareClients) {
 }
 
 DUET_MESSAGE(PlannedJob) {
-  DUET_FIELD(kind, as::Choice{duet::PlannedJob::Kind::crash_test});
+  DUET_FIELD(kind, as::Choice{duet::PlannedJob::Kind::replacement});
   DUET_FIELD(title, as::Text{});
   DUET_FIELD(id, as::or_empty(as::change));
   DUET_FIELD(author, as::or_empty(as::name));

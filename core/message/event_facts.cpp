@@ -60,7 +60,7 @@ std::string_view to_string(EventResult result) {
 
 EventAction action_of(PlannedJob::Kind kind) {
   constexpr std::array actions{EventAction::reboot, EventAction::rollout, EventAction::corosync_change,
-                               EventAction::crash_test};
+                               EventAction::crash_test, EventAction::corosync_change};
   return actions.at(static_cast<std::size_t>(kind));
 }
 

@@ -16,7 +16,13 @@ namespace duet {
 
 /// The numbers of the enumerations are on disk and on the wire.
 struct PlannedJob {
-  enum class Kind : std::uint8_t { reboot, rollout, corosync_change, crash_test };
+  enum class Kind : std::uint8_t {
+    reboot,
+    rollout,
+    corosync_change,
+    crash_test,
+    replacement,  ///< of keepalived by Duet, or back. No duetd lasts for all of it, so it only keeps other jobs out
+  };
   enum class State : std::uint8_t {
     running,
     succeeded,

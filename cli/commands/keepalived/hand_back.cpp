@@ -92,31 +92,7 @@ Outcome<void> check_hand_back(Shell& shell, const Invocation& call, const Keepal
   return {};
 }
 
-}  // namespace
-
-Outcome<void> return_to_keepalived(Shell& shell, const std::vector<std::string>& nodes) {
-  Outcome<void> outcome;
-  KeepalivedPair pair;
-  for (const std::string& name : nodes) {
-    auto node = survey_keepalived(shell, name);
-    node ? pair.push_back(std::move(*node)) : void(outcome = failure(node.error()));
-  }
-  const auto has_ended = [](const KeepalivedNode& node) {
-    return node.is_under_way() && (node.stage != KeepalivedStage::begun || !node.running);
-  };
-  if (std::ranges::any_of(pair, has_ended)) DUET_TRY(prepare_keepalived(shell, pair));
-  DUET_TRY(order_keepalived(shell, pair, {KeepalivedVerb::restore}));
-  std::erase_if(pair, [](const KeepalivedNode& node) { return node.cluster.empty(); });
-  if (pair.empty()) return outcome;
-  for (const ClusterVerb verb : {ClusterVerb::disable, ClusterVerb::stop_duetd, ClusterVerb::stop}) {
-    DUET_TRY(control_managers(shell, verb, names_of_pair(pair)));
-  }
-  shell.forget_view();
-  return outcome;
-}
-
-Outcome<Exit> hand_back_to_keepalived(Shell& shell, const Invocation& call) {
-  const auto pair = DUET_TRY(find_keepalived_pair(shell));
+Outcome<Exit> hand_pair_back(Shell& shell, const Invocation& call, const KeepalivedPair& pair) {
   const bool has_duetd = std::ranges::any_of(pair, &KeepalivedNode::has_duetd);
   const auto view = shell.view();
   if (!view && has_duetd) {
@@ -148,6 +124,34 @@ Outcome<Exit> hand_back_to_keepalived(Shell& shell, const Invocation& call) {
   }
   shell.note("keepalived is in charge again\n");
   return ordered(shell, {});
+}
+
+}  // namespace
+
+Outcome<void> return_to_keepalived(Shell& shell, const std::vector<std::string>& nodes) {
+  Outcome<void> outcome;
+  KeepalivedPair pair;
+  for (const std::string& name : nodes) {
+    auto node = survey_keepalived(shell, name);
+    node ? pair.push_back(std::move(*node)) : void(outcome = failure(node.error()));
+  }
+  const auto has_ended = [](const KeepalivedNode& node) {
+    return node.is_under_way() && (node.stage != KeepalivedStage::begun || !node.running);
+  };
+  if (std::ranges::any_of(pair, has_ended)) DUET_TRY(prepare_keepalived(shell, pair));
+  DUET_TRY(order_keepalived(shell, pair, {KeepalivedVerb::restore}));
+  std::erase_if(pair, [](const KeepalivedNode& node) { return node.cluster.empty(); });
+  if (pair.empty()) return outcome;
+  for (const ClusterVerb verb : {ClusterVerb::disable, ClusterVerb::stop_duetd, ClusterVerb::stop}) {
+    DUET_TRY(control_managers(shell, verb, names_of_pair(pair)));
+  }
+  shell.forget_view();
+  return outcome;
+}
+
+Outcome<Exit> hand_back_to_keepalived(Shell& shell, const Invocation& call) {
+  return with_keepalived_pair(shell, "hand-back to keepalived",
+                              [&](const KeepalivedPair& pair) { return hand_pair_back(shell, call, pair); });
 }
 
 }  // namespace duet::cli

@@ -7,6 +7,7 @@
 
 #include "cli/change/change.hpp"
 #include "cli/commands/cluster/administer.hpp"
+#include "cli/commands/cluster/planned_job.hpp"
 #include "cli/commands/pacemaker/pacemaker.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
@@ -93,6 +94,18 @@ Outcome<KeepalivedPair> find_keepalived_pair(Shell& shell) {
   KeepalivedPair pair;
   for (const std::string& name : names) pair.push_back(DUET_TRY(survey_keepalived(shell, name)));
   return pair;
+}
+
+Outcome<Exit> with_keepalived_pair(Shell& shell, const char* title,
+                                   const std::function<Outcome<Exit>(KeepalivedPair)>& steps) {
+  const auto names = names_of_pair(DUET_TRY(find_keepalived_pair(shell)));
+  const PlannedJob job{PlannedJob::Kind::replacement, title};
+  return run_planned_job(shell, "", job, 1h, [&](const std::string& id) -> Outcome<Exit> {
+    // Machines without a cluster do not tell each other of their jobs.
+    for (const std::string& name : names)
+      DUET_TRY(order(shell, ControlJobOn{name, {ControlJob::Verb::check, {.id = id}}}));
+    return steps(DUET_TRY(find_keepalived_pair(shell)));
+  });
 }
 
 std::vector<std::string> names_of_pair(const KeepalivedPair& pair) {

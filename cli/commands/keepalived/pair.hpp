@@ -2,6 +2,7 @@
 // The two machines that keepalived serves, and the steps that take-over and hand-back share.
 #pragma once
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -24,6 +25,10 @@ struct KeepalivedNode : KeepalivedFacts {
 };
 using KeepalivedPair = std::vector<KeepalivedNode>;
 
+/// Takes `steps` while no other take-over, hand-back or planned job runs on either machine. A second command would
+/// take the first one for interrupted, and undo it.
+[[nodiscard]] Outcome<Exit> with_keepalived_pair(Shell& shell, const char* title,
+                                                 const std::function<Outcome<Exit>(KeepalivedPair)>& steps);
 /// The cluster's nodes; without a cluster, this machine and the one that it is paired with. Both must answer.
 [[nodiscard]] Outcome<KeepalivedPair> find_keepalived_pair(Shell& shell);
 [[nodiscard]] Outcome<KeepalivedNode> survey_keepalived(Shell& shell, const std::string& node);

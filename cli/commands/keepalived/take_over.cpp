@@ -49,10 +49,7 @@ Outcome<void> check_one_holder(const KeepalivedPair& pair, const net::IpAddress&
 
 /// What the view lacks before Duet can tell what it would do; empty if nothing.
 std::string unknown_to_duet(const ClusterView& view) {
-  for (const auto& [id, resource] : view.state.resources) {
-    const auto is_open = [](const auto& place) { return !place.second.probed || place.second.pending; };
-    if (std::ranges::any_of(resource.on, is_open)) return id + " has not been probed on both nodes";
-  }
+  if (std::string open = missing_probe(view); !open.empty()) return open;
   for (const Tracker& tracker : trackers_of(view.effective)) {
     for (const Node& node : view.effective.nodes) {
       const TrackerVerdict verdict = verdict_on(view.state, tracker, node.id);
@@ -250,10 +247,7 @@ Outcome<bool> is_taken_over(Shell& shell, const KeepalivedPair& pair) {
                   .fix = "to go on with duet: duet cluster start --all; to go back: duet cluster hand-back"});
 }
 
-}  // namespace
-
-Outcome<Exit> take_over_keepalived(Shell& shell, const Invocation& call) {
-  auto pair = DUET_TRY(find_keepalived_pair(shell));
+Outcome<Exit> take_pair_over(Shell& shell, const Invocation& call, KeepalivedPair pair) {
   if (DUET_TRY(is_taken_over(shell, pair))) {
     shell.note("duet is in charge already\n");
     return unchanged(shell);
@@ -276,15 +270,15 @@ Outcome<Exit> take_over_keepalived(Shell& shell, const Invocation& call) {
     shell.note("keepalived has been replaced; no address has moved. To go back: duet cluster hand-back\n");
     return ordered(shell, {});
   }
-  Failure failed = std::move(done.error());
-  shell.note("The takeover has failed: " + failed.what + "\nGoing back to keepalived...\n");
-  if (const auto back = takeover.go_back(); back) {
-    failed.detail.emplace_back("keepalived is in charge again.");
-  } else {
-    failed.detail.push_back("The way back has failed too: " + back.error().what);
-    failed.fix = "the addresses may not fail over; remove the cause, then: duet cluster hand-back";
-  }
-  return failure(std::move(failed));
+  return failure(undo_takeover(shell, std::move(done.error()), "keepalived", "the addresses may not fail over",
+                               [&] { return takeover.go_back(); }));
+}
+
+}  // namespace
+
+Outcome<Exit> take_over_keepalived(Shell& shell, const Invocation& call) {
+  return with_keepalived_pair(shell, "take-over from keepalived",
+                              [&](KeepalivedPair pair) { return take_pair_over(shell, call, std::move(pair)); });
 }
 
 }  // namespace duet::cli

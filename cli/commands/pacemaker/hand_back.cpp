@@ -107,6 +107,19 @@ bool has_duet_state(Shell& shell) {
   return std::filesystem::exists(shell.machine().state_directory + "/store.db", unreadable) || unreadable;
 }
 
+Failure undo_takeover(Shell& shell, Failure failed, std::string_view manager, std::string_view danger,
+                      const std::function<Outcome<void>()>& go_back) {
+  shell.note(formatted("The takeover has failed: {}\nGoing back to {}...\n", failed.what, manager));
+  if (const auto back = go_back(); back) {
+    failed.detail.push_back(formatted("{} is in charge again.", manager));
+  } else {
+    failed.detail.push_back("The way back has failed too: " + back.error().what);
+    failed.detail.append_range(back.error().detail);
+    failed.fix = formatted("{}; remove the cause, then: duet cluster hand-back", danger);
+  }
+  return failed;
+}
+
 Outcome<void> return_to_pacemaker(Shell& shell, const Invocation& call) {
   const auto managers = DUET_TRY(find_managers(shell));
   std::optional<Handover> handover;

@@ -2,6 +2,7 @@
 // Returns control from Duet to Pacemaker, for `cluster hand-back` and after a failed takeover.
 #pragma once
 
+#include <functional>
 #include <vector>
 
 #include "cli/commands/pacemaker/handover.hpp"
@@ -18,6 +19,11 @@ namespace duet::cli {
 
 /// Whether duetd has run on this node since Pacemaker was last stopped.
 [[nodiscard]] bool has_duet_state(Shell& shell);
+
+/// Goes back to `manager` after a takeover has `failed`, and adds how that went. `danger` is what holds if that fails
+/// too.
+[[nodiscard]] Failure undo_takeover(Shell& shell, Failure failed, std::string_view manager, std::string_view danger,
+                                    const std::function<Outcome<void>()>& go_back);
 
 /// Returns control to Pacemaker from any step of a takeover or hand-back. The resources keep running.
 [[nodiscard]] Outcome<void> return_to_pacemaker(Shell& shell, const Invocation& call);

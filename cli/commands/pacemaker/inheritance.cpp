@@ -92,6 +92,14 @@ Objections check_alert_files(const ClusterConfig& config) {
 
 }  // namespace
 
+std::string missing_probe(const ClusterView& view) {
+  const auto is_open = [](const auto& place) { return !place.second.probed || place.second.pending; };
+  for (const auto& [id, resource] : view.state.resources) {
+    if (std::ranges::any_of(resource.on, is_open)) return id + " has not been probed on both nodes";
+  }
+  return {};
+}
+
 Outcome<void> check_at_rest(const ClusterView& view, const ClusterConfig& config, Simulation simulation) {
   add_outlook(view, foresee(view, {.then = config, .supposed = view.state}), simulation);
   std::vector<std::string> steps;

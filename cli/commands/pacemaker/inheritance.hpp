@@ -17,6 +17,8 @@ struct Inheritance {
 
 /// Fails if Duet could not continue with Pacemaker's configuration and state.
 [[nodiscard]] Outcome<Inheritance> read_inheritance(Shell& shell, const Invocation& call);
+/// Names a resource whose state Duet does not know yet; empty if there is none.
+[[nodiscard]] std::string missing_probe(const ClusterView& view);
 /// Fails if Duet, given `config`, would not leave all resources as they are.
 [[nodiscard]] Outcome<void> check_at_rest(const ClusterView& view, const ClusterConfig& config, Simulation simulation);
 

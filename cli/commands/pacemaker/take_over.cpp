@@ -156,10 +156,7 @@ class Takeover {
   Outcome<void> compare() {
     shell_.note("Probing the resources...\n");
     const auto found = DUET_TRY(await([](const ClusterView& seen) -> std::string {
-      for (const auto& [id, resource] : seen.state.resources) {
-        const auto is_open = [](const auto& place) { return !place.second.probed || place.second.pending; };
-        if (std::ranges::any_of(resource.on, is_open)) return id + " has not been probed on both nodes";
-      }
+      if (std::string open = missing_probe(seen); !open.empty()) return open;
       return fencing_missing(seen.effective, seen.state) ? fencing_findings(seen.effective, seen.state).front().text
                                                          : "";
     }));
@@ -217,16 +214,9 @@ Outcome<Exit> cluster_take_over(Shell& shell, const Invocation& call) {
     shell.note("duet is in charge; no resource was restarted. To go back: duet cluster hand-back\n");
     return ordered(shell, {});
   }
-  Failure failed = std::move(done.error());
-  shell.note("The takeover has failed: " + failed.what + "\nGoing back to Pacemaker...\n");
-  if (const auto back = return_to_pacemaker(shell, call); back) {
-    failed.detail.emplace_back("Pacemaker is in charge again.");
-  } else {
-    failed.detail.push_back("The way back has failed too: " + back.error().what);
-    failed.detail.append_range(back.error().detail);
-    failed.fix = "the resources run on, but nothing fails over; remove the cause, then: duet cluster hand-back";
-  }
-  return failure(std::move(failed));
+  return failure(undo_takeover(shell, std::move(done.error()), "Pacemaker",
+                               "the resources run on, but nothing fails over",
+                               [&] { return return_to_pacemaker(shell, call); }));
 }
 
 }  // namespace duet::cli

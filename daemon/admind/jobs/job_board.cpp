@@ -29,7 +29,7 @@ std::unexpected<Error> job_in_progress(const PlannedJob& job) {
               formatted("{} has begun it, and only one planned job runs at a time", job.author),
               job.kind == PlannedJob::Kind::reboot
                   ? "follow it with 'duet node reboot --status', or end it with 'duet node reboot --cancel'"
-                  : "repeat the command when 'duet status' no longer shows the job");
+                  : "repeat the command when that job has ended");
 }
 
 /// Why the other node has not sent its list. A node below the floor cannot read the request, so no job begins beside
@@ -171,7 +171,7 @@ void JobBoard::publish() {
   JobList news;
   trim();
   for (const KeptJob& kept : jobs_) {
-    if (!kept.is_event) news.jobs.push_back(kept.job);
+    if (!kept.is_event && kept.job.kind != PlannedJob::Kind::replacement) news.jobs.push_back(kept.job);
   }
   lock.unlock();
   const bool is_told = hooks_.tell_duetd(news).has_value();
@@ -268,6 +268,9 @@ void JobBoard::expire() {
 }
 
 void JobBoard::trim() {
+  std::erase_if(jobs_, [](const KeptJob& kept) {
+    return kept.job.kind == PlannedJob::Kind::replacement && !kept.job.is_running();
+  });
   for (auto kept = jobs_.begin(); kept != jobs_.end();) {
     const auto later = std::count_if(kept + 1, jobs_.end(), [&](const KeptJob& other) {
       return other.is_own == kept->is_own && other.job.kind == kept->job.kind;

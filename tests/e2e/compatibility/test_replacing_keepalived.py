@@ -152,7 +152,8 @@ def test_hand_back_after_changes(c):
 
 
 def test_failed_and_interrupted(c):
-    """keepalived is in charge after a step that fails before its end or after it. A killed command can be repeated."""
+    """keepalived is in charge after a step that fails before its end or after it. A second command leaves a running one
+    alone. A killed command can be repeated."""
     pair = Pair(c, haproxy_conf).up()
 
     def expect_way_back(cause):
@@ -175,6 +176,10 @@ def test_failed_and_interrupted(c):
 
         command = c.server1.popen(["sh", "-c", "echo $$ >/run/take-over.pid; exec duet cluster take-over --yes -q"])
         c.server4.sh("until ! systemctl -q is-active keepalived; do sleep 0.01; done", timeout=120)
+        c.sh("server1", "kill -STOP $(cat /run/take-over.pid)")
+        for second in (_take_over, _hand_back):
+            refused = second(c, check=False, node="server4")
+            expect("the take-over from keepalived is in progress" in refused.stderr, refused.stderr)
         c.sh("server1", "kill -KILL $(cat /run/take-over.pid)", check=False)
         command.wait(30)
         _take_over(c, node="server4")
