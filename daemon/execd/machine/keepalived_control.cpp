@@ -261,8 +261,8 @@ class KeepalivedSteps {
     if (!is_under_way()) DUET_TRY(check_keepalived_scripts(conf));
     KeepalivedFacts described = facts;
     described.config_id = record_.config_id;
-    for (const keepalived::File& file : conf.files) {
-      described.files.push_back({file.path, without_auth_pass(file.text), file.pattern, file.is_executable});
+    for (const keepalived::File& file : without_passwords(conf)) {
+      described.files.push_back({file.path, file.text, file.pattern, file.is_executable});
     }
     for (const keepalived::Address& address : conf.addresses()) {
       if (is_on_machine(network, address.ip)) described.held.push_back(address.ip.to_string());

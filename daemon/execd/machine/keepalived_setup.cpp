@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 #include <utility>
 
 #include "core/base/escape.hpp"
@@ -64,6 +65,55 @@ std::vector<std::pair<std::string, std::string>> keepalived_options(const std::v
   return options;
 }
 
+std::string without_auth_pass(std::string_view text) {
+  constexpr std::string_view keyword = "auth_pass";
+  std::string kept;
+  for (std::size_t at = 0; (at = text.find(keyword)) != std::string_view::npos;) {
+    kept += text.substr(0, at + keyword.size());
+    text.remove_prefix(at + keyword.size());
+    if (!text.starts_with(' ') && !text.starts_with('\t')) continue;
+    text = trimmed_front(text, " \t");
+    text.remove_prefix(std::min(text.size(), text.find_first_of(" \t\r\n")));
+    kept += " ***";
+  }
+  return kept.append(text);
+}
+
+/// With stars for `word` wherever it is a whole value.
+std::string without_word(std::string_view text, std::string_view word) {
+  constexpr std::string_view separators = " \t\r\n=,(){}\"";
+  std::string kept;
+  for (std::size_t at = 0; (at = text.find(word)) != std::string_view::npos;) {
+    kept += text.substr(0, at);
+    text.remove_prefix(at + word.size());
+    const bool is_whole =
+        (kept.empty() || separators.contains(kept.back())) && (text.empty() || separators.contains(text[0]));
+    kept += is_whole ? "***" : word;
+  }
+  return kept.append(text);
+}
+
+struct ExpandedConf {
+  std::set<std::string> passwords;
+  std::vector<std::string> other_lines;
+};
+
+ExpandedConf expanded_conf(const std::vector<keepalived::File>& files, std::string_view node) {
+  const keepalived::FindFiles find = keepalived::among(files);
+  keepalived::Sources sources{files.front(), find};
+  keepalived::Findings ignored;
+  ExpandedConf result;
+  for (keepalived::Line& line : keepalived::expand(sources, node, ignored).value_or({})) {
+    const auto words = split_at_blanks(line.text);
+    if (words.size() < 2 || words[0] != "auth_pass") {
+      result.other_lines.push_back(std::move(line.text));
+    } else if (const std::string_view password = trimmed(words[1], "\""); !password.empty()) {
+      result.passwords.emplace(password);
+    }
+  }
+  return result;
+}
+
 }  // namespace
 
 Result<KeepalivedRecord> read_keepalived_record(const Settings& settings) {
@@ -119,18 +169,17 @@ std::vector<keepalived::File> configuration_files(const keepalived::Conf& conf) 
   return files;
 }
 
-std::string without_auth_pass(std::string_view text) {
-  constexpr std::string_view keyword = "auth_pass";
-  std::string kept;
-  for (std::size_t at = 0; (at = text.find(keyword)) != std::string_view::npos;) {
-    kept += text.substr(0, at + keyword.size());
-    text.remove_prefix(at + keyword.size());
-    if (!text.starts_with(' ') && !text.starts_with('\t')) continue;
-    text = trimmed_front(text, " \t");
-    text.remove_prefix(std::min(text.size(), text.find_first_of(" \t\r\n")));
-    kept += " ***";
+std::vector<keepalived::File> without_passwords(const keepalived::Conf& conf) {
+  const ExpandedConf whole = expanded_conf(conf.files, conf.node);
+  std::vector<keepalived::File> files = conf.files;
+  for (const std::string& password : whole.passwords) {
+    auto hidden = files;
+    for (keepalived::File& file : hidden) file.text = without_word(file.text, password);
+    // A password such as "51" may also be the value of another setting, which must stay.
+    if (expanded_conf(hidden, conf.node).other_lines == whole.other_lines) files = std::move(hidden);
   }
-  return kept.append(text);
+  for (keepalived::File& file : files) file.text = without_auth_pass(file.text);
+  return files;
 }
 
 Result<void> check_keepalived_scripts(const keepalived::Conf& conf) {

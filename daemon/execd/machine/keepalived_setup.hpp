@@ -34,8 +34,8 @@ struct KeepalivedRecord {
 /// The main file and what it includes; `conf.files` has scripts too.
 [[nodiscard]] std::vector<keepalived::File> configuration_files(const keepalived::Conf& conf);
 
-/// The text with stars for the value of each auth_pass. Pure.
-[[nodiscard]] std::string without_auth_pass(std::string_view text);
+/// `conf.files` with stars for the value of each auth_pass, also where a parameter or a list has it. Pure.
+[[nodiscard]] std::vector<keepalived::File> without_passwords(const keepalived::Conf& conf);
 
 /// Fails if Duet would refuse to run one of its scripts. keepalived is less strict about who may change them.
 [[nodiscard]] Result<void> check_keepalived_scripts(const keepalived::Conf& conf);

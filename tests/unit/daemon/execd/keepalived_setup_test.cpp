@@ -51,8 +51,14 @@ TEST_CASE("keepalived: its command line names its file and its id", "[execd]") {
 }
 
 TEST_CASE("keepalived: auth_pass is hidden, and the lines keep their numbers", "[execd]") {
-  CHECK(without_auth_pass("a { auth_pass\t one }\r\n# auth_pass two\nauth_pass\nb") ==
-        "a { auth_pass *** }\r\n# auth_pass ***\nauth_pass\nb");
+  const auto [text, shown] = GENERATE(table<const char*, const char*>({
+      {"a { auth_pass\t one }\r\n# auth_pass two\nauth_pass\nb",
+       "a { auth_pass *** }\r\n# auth_pass ***\nauth_pass\nb"},
+      {"$A=hush\n$B=$A\nauth_pass $B\nhushed", "$A=***\n$B=$A\nauth_pass ***\nhushed"},
+      {"~LST(P, one, two) auth_pass ${P}", "~LST(P, ***, ***) auth_pass ***"},
+      {"$ID=51\nauth_pass $ID\nvirtual_router_id $ID", "$ID=51\nauth_pass ***\nvirtual_router_id $ID"},
+  }));
+  CHECK(without_passwords({"lb1", {{"/main.conf", text}}, {}, {}}).at(0).text == shown);
 }
 
 TEST_CASE_METHOD(KeepalivedMachine, "keepalived: the record is read as it was written", "[execd]") {
