@@ -6,6 +6,7 @@
 #include <array>
 
 #include "agents/ipaddr2/parameter_table.hpp"
+#include "core/agentapi/address_probes.hpp"
 
 namespace duet::ipaddr2 {
 
@@ -15,7 +16,6 @@ namespace {
 constexpr std::size_t name_length = 15;
 constexpr unsigned arp_count_max = 1000;
 constexpr unsigned arp_interval_max_ms = 60'000;
-constexpr unsigned arp_refresh_max_s = 86'400;
 constexpr unsigned drain_max_ms = 5000;  ///< well within the timeout of a stop
 
 std::unexpected<OcfFailure> wrong(std::string_view name, std::string_view value, std::string_view allowed) {
@@ -113,7 +113,6 @@ OcfResult<void> read_announcements(const OcfEnvironment& environment, Parameters
   const auto count = DUET_TRY(number_of(environment, "arp_count", {1, arp_count_max}));
   const auto refresh = DUET_TRY(number_of(environment, "arp_count_refresh", {0, arp_count_max}));
   const auto interval = DUET_TRY(number_of(environment, "arp_interval", {1, arp_interval_max_ms}));
-  DUET_TRY(number_of(environment, "arp_refresh", {0, arp_refresh_max_s}));  // duet-execd acts on it
   parameters.arp_count = count;
   parameters.arp_count_refresh = refresh;
   parameters.arp_interval = std::chrono::milliseconds{interval};
@@ -137,6 +136,12 @@ OcfResult<void> read_switches(const OcfEnvironment& environment, Parameters& par
         Switch{"noprefixroute", parameters.noprefixroute}, Switch{"flush_routes", parameters.flush_routes},
         Switch{"run_arping", run_arping}, Switch{"duplicate_check", parameters.duplicate_check}}) {
     entry.value = DUET_TRY(boolean_of(environment, entry.name));
+  }
+  // duet-execd sends these announcements with its questions.
+  const auto refresh = DUET_TRY(number_of(environment, "arp_refresh", {0, arp_refresh_max_s}));
+  if (refresh > 0 && environment.parameter("arp_refresh") && !parameters.duplicate_check) {
+    return ocf_fail(OcfExit::configured,
+                    "parameter arp_refresh has no effect with duplicate_check=false: remove one of the two");
   }
   parameters.duplicate_check = parameters.duplicate_check || run_arping;
   parameters.needs_carrier =

@@ -16,4 +16,8 @@ inline constexpr std::size_t probes_per_second = 8;
 /// So many neighbours are asked on an interface, to learn whether this node hears other machines.
 inline constexpr std::size_t neighbours_asked = 2;
 
+/// Of the parameter arp_refresh. A neighbour may have missed or ignored the announcements of the start.
+inline constexpr unsigned usual_arp_refresh_s = 60;
+inline constexpr unsigned arp_refresh_max_s = 86'400;
+
 }  // namespace duet

@@ -47,6 +47,9 @@ Boolean values are yes, true, on, 1 and no, false, off, 0. Any other word is ref
 	address of the other node does not count once Duet knows that this other node has given the address up. Nor
 	does that of a proxy, a host that also answers for this node's own address.
 
+*arp_refresh* (60)
+	Seconds between the announcements of a running address; 0: none. It needs *duplicate_check*.
+
 *drain_ms* (0)
 	Before a stop removes the address, new TCP connections are held back, and the open ones get at most this many
 	milliseconds to end, up to 5000. It needs nftables in Linux 5.12 or later.

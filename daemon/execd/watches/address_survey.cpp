@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <ranges>
 
+#include "core/agentapi/address_probes.hpp"
 #include "core/agentapi/ocf_agent.hpp"
 #include "core/base/escape.hpp"
 #include "core/model/config/known_agents.hpp"
@@ -21,9 +22,6 @@ namespace {
 constexpr Duration survey_interval = 20s;
 constexpr Duration survey_in_conflict = 3s;      ///< so that the warning ends soon after the repair
 constexpr int announcements_after_conflict = 2;  ///< as after a start in RFC 5227 2.3
-/// A neighbour may have missed or ignored the announcements of the start.
-constexpr unsigned usual_refresh_s = 60;
-constexpr unsigned refresh_max_s = 86'400;
 constexpr Duration survey_report_delay = 200ms;  ///< gathers the changes of a group
 
 /// The ports of containers come and go, and have only link-local addresses. A bond may answer with that of any member.
@@ -62,7 +60,8 @@ void AddressSurvey::watch(const WatchResource& request) {
   const auto address = net::IpAddress::parse(parameters[traits.parameter]);
   if (!address || !parse_ocf_boolean(parameters["duplicate_check"]).value_or(true)) return;
   running_.emplace(request.resource, address->to_string());
-  const Duration refresh = 1s * parse_ocf_number(parameters["arp_refresh"], refresh_max_s).value_or(usual_refresh_s);
+  const Duration refresh =
+      1s * parse_ocf_number(parameters["arp_refresh"], arp_refresh_max_s).value_or(usual_arp_refresh_s);
   if (refresh > 0s) refreshes_.try_emplace(address->to_string(), refresh, boot_now() + refresh);
   if (refresh > 0s && refresh < survey_interval) next_question_.arm_in(refresh);
   next_report_.arm_in(survey_report_delay);

@@ -172,6 +172,11 @@ TEST_CASE("ipaddr2 parameters: old spellings are understood", "[ipaddr2]") {
   CHECK(parsed({{"ip", "192.0.2.10"}, {"duplicate_check", "false"}, {"run_arping", "true"}}).duplicate_check);
 }
 
+TEST_CASE("ipaddr2 parameters: announcements that duplicate_check=false would end are refused", "[ipaddr2]") {
+  CHECK(refusal({{"ip", "192.0.2.10"}, {"duplicate_check", "false"}, {"arp_refresh", "5"}}).contains("no effect"));
+  CHECK_FALSE(parsed({{"ip", "192.0.2.10"}, {"duplicate_check", "false"}, {"arp_refresh", "0"}}).duplicate_check);
+}
+
 TEST_CASE("ipaddr2 parameters: a stop needs only what says where the address is", "[ipaddr2]") {
   const Environment environment{{"ip", "192.0.2.10"}, {"arp_count", "many"}, {"lvs_support", "true"}};
   const auto target = parse_target(environment.view());
