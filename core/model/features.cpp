@@ -13,7 +13,7 @@ namespace duet {
 std::span<const FeatureInfo> feature_table() {
   // A row goes when the floor reaches its minor.
   static constexpr auto rows = std::to_array<FeatureInfo>({
-      {"trackers or notify scripts", 7, uses_scripts},
+      {"trackers or notify scripts", scripts_minor, uses_scripts},
       {"stateless services without a fence device", stateless_pair_minor, has_stateless_without_device},
   });
   return rows;

@@ -25,6 +25,8 @@ inline constexpr std::uint16_t leave_claim_minor = 7;
 inline constexpr std::uint16_t host_turn_minor = 7;
 /// From this minor on, a stateless service needs no fence device, and a hello has a SplitRecord.
 inline constexpr std::uint16_t stateless_pair_minor = 7;
+/// From this minor on, a node knows trackers and notify scripts.
+inline constexpr std::uint16_t scripts_minor = 7;
 
 /// A setting that is newer than the floor. It is refused until both nodes know it, and then bars an older node's join.
 struct FeatureInfo {

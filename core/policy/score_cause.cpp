@@ -39,7 +39,7 @@ class LargestAdvantage {
     }
     std::int64_t sum = 0;
     for (const auto& [id, advantage] : by_id) {
-      offer(advantage, "constraint ", id);
+      offer(advantage, by_constraint, id);
       sum += advantage;
     }
     return sum;
@@ -54,7 +54,7 @@ class LargestAdvantage {
         return Score{weight_in_force(tracker, verdict_on(board_.picture.input.state, tracker, node))};
       };
       const std::int64_t advantage = resource.counts_weight_of(tracker) ? lead(weight_on) : 0;
-      if (advantage > 0 && of_locations <= 0 && kind_ == "constraint ") advantage_ = 0;
+      if (advantage > 0 && of_locations <= 0 && kind_ == by_constraint) advantage_ = 0;
       offer(advantage, "the tracker ", tracker.name);
     }
   }
@@ -64,7 +64,7 @@ class LargestAdvantage {
       const ColocationEdge& edge = board_.picture.colocations[index];
       if (edge.source == nullptr || edge.score.is_infinity() || edge.score.is_minus_infinity()) continue;
       offer(lead([&](std::size_t n) { return board_.placed[edge.with].node == n ? edge.score : Score{}; }),
-            "constraint ", edge.source->id);
+            by_constraint, edge.source->id);
     }
     for (const std::size_t index : resource.followers) {
       const ColocationEdge& edge = board_.picture.colocations[index];
@@ -83,6 +83,8 @@ class LargestAdvantage {
   }
 
  private:
+  static constexpr std::string_view by_constraint = "constraint ";
+
   const Board& board_;
   std::size_t node_;
   std::int64_t advantage_ = 0;

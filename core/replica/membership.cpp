@@ -86,7 +86,7 @@ void give_up_moves(ClusterState& state, NodeId target) {
 }
 
 /// Nothing is known any more, and nothing runs: a boot ended.
-void forget_boot(ClusterState& state, NodeId node) {
+void forget_boot(ClusterState& state, NodeId node, bool ends_takeovers = true) {
   for (auto& [id, resource] : state.resources) {
     const ResourceOnNode& lost = resource.on[node];
     const bool had_role = lost.may_be_promoted || lost.departure == Departure::promoted;
@@ -94,7 +94,7 @@ void forget_boot(ClusterState& state, NodeId node) {
       const bool is_replica = other != node && on.activity == Activity::running && on.promotion == Promotion::none;
       if (is_replica && had_role) resource.successor = other;
     }
-    resource.forget_boot(node);
+    resource.forget_boot(node, ends_takeovers);
   }
 }
 
@@ -245,15 +245,7 @@ void apply_evidence(ClusterState& state, const Evidence& evidence) {
   node.joined_at = 0;
   node.membership = Membership::absent;
   // With fencing disabled the node only counts as down, so a takeover is still one when it returns (S26).
-  std::vector<ResourceOnNode*> takers;
-  for (auto& [id, resource] : state.resources) {
-    for (auto& [other, on] : resource.on) {
-      if (evidence.kind == EvidenceKind::fencing_disabled && other != evidence.node && on.took_over)
-        takers.push_back(&on);
-    }
-  }
-  forget_boot(state, evidence.node);
-  for (ResourceOnNode* on : takers) on->took_over = true;
+  forget_boot(state, evidence.node, evidence.kind != EvidenceKind::fencing_disabled);
   give_up_moves(state, evidence.node);
   for (const ObjectId& id : evidence.left_running) {
     const auto resource = state.resources.find(id);

@@ -145,22 +145,23 @@ class Supposition {
       if (lost_with_host_[node].contains(id)) continue;
       simulation_.notes.push_back(formatted("{} cannot fence {}, because it fails its check", id, name));
     }
-    const bool has_evidence = option == "standby" || [&] {
-      ClusterState lost = state_;
-      return lose(lost, node) && cluster_options(config_).stonith_enabled;
-    }();
-    for (const UnfencedService& service : has_evidence ? std::vector<UnfencedService>{} : unfenced_services(config_)) {
-      if (const ServiceNote* fault = takeover_fault(state_, service.members, node))
-        simulation_.waits.push_back(formatted("{}: {}", fault->resource, escape_line(fault->text, 300)));
-    }
     if (option == "standby") {
-      for (auto& item : config_.nodes) {
-        if (item.id == node) item.attributes[standby_name] = "on";
-      }
-    } else if (lose(state_, node)) {
-      if (cluster_options(config_).stonith_enabled)
-        simulation_.steps.push_back({"fence", "", name, "it is unreachable"});
-    } else if (const auto freed = suppose_silence(config_, state_, node); !freed.empty()) {
+      std::ranges::find(config_.nodes, node, &Node::id)->attributes[standby_name] = "on";
+      return {};
+    }
+    std::vector<std::string> faults;  // the loss makes the state forget them
+    for (const UnfencedService& service : unfenced_services(config_)) {
+      if (const ServiceNote* fault = takeover_fault(state_, service.members, node))
+        faults.push_back(formatted("{}: {}", fault->resource, escape_line(fault->text, 300)));
+    }
+    const bool is_off = lose(state_, node);
+    if (is_off && cluster_options(config_).stonith_enabled) {
+      simulation_.steps.push_back({"fence", "", name, "it is unreachable"});
+      return {};
+    }
+    simulation_.waits.append_range(faults);
+    if (is_off) return {};
+    if (const auto freed = suppose_silence(config_, state_, node); !freed.empty()) {
       simulation_.notes.push_back(
           formatted("{} is unreachable and cannot be fenced: only its stateless services fail over ({}), once "
                     "nobody answers for their addresses",

@@ -188,7 +188,7 @@ void ResourceState::forget_failures(NodeId node) {
   there.forget_failed_starts();
 }
 
-void ResourceState::forget_boot(NodeId node) {
+void ResourceState::forget_boot(NodeId node, bool ends_takeover) {
   forget_failures(node);
   note_departure(node);
   if (last_promoted == node) last_promoted.reset();
@@ -198,6 +198,7 @@ void ResourceState::forget_boot(NodeId node) {
   after.activity = Activity::stopped;
   after.caused_fencing = on[node].caused_fencing;
   on[node] = std::move(after);
+  if (!ends_takeover) return;
   for (auto& [id, place] : on) place.took_over = false;
 }
 

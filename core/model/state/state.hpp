@@ -201,7 +201,7 @@ struct ResourceState {
   /// What failed there bans it no longer, neither from the node nor, with code 6, from the cluster.
   void forget_failures(NodeId node);
   /// The node's boot has ended: nothing runs there, and only `caused_fencing` is remembered.
-  void forget_boot(NodeId node);
+  void forget_boot(NodeId node, bool ends_takeover = true);
   /// Whether any copy has `took_over`.
   [[nodiscard]] bool is_taken_over() const;
   /// Clears `took_over` once either copy is known to be stopped.
