@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # duet_library(), duet_program(), duet_test(): one folder, one library, one layer. A dependency that is not in a lower
-# layer stops the configuration, so that the direction of the arrows in docs/ARCHITECTURE.md cannot rot.
+# layer stops the configuration, so that the direction of the arrows in docs/internals/ARCHITECTURE.md cannot rot.
 
 # duet_library(NAME LAYER n SOURCES a.cpp ... [DEPENDS other duet libraries] [LINKS foreign targets])
 # Makes the static library duet_NAME. Includes are written from the top of the tree: "core/base/result.hpp".
@@ -27,7 +27,7 @@ function(duet_library name)
     if(NOT below LESS ARG_LAYER)
       message(FATAL_ERROR
         "duet_library(${name}): layer ${ARG_LAYER} may not use ${dependency} of layer ${below}; "
-        "see docs/ARCHITECTURE.md")
+        "see docs/internals/ARCHITECTURE.md")
     endif()
     target_link_libraries(duet_${name} ${scope} duet_${dependency})
   endforeach()

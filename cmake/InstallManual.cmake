@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Run by `cmake --install`: installs the pages for users. Their links are written for the source tree, so each is
-# rewritten for the installed layout. A link to a file that is not installed becomes that file's name.
+# rewritten for the installed layout. A link to a manual page becomes its `man` command, and one to a file that is not
+# installed becomes that file's name.
 cmake_policy(VERSION 3.25)
 
 # `page` is one of `pages`, which are relative to `source`.
@@ -29,6 +30,8 @@ function(duet_install_page source page pages)
       string(REGEX REPLACE "^docs/" "" target "${target}")
       file(RELATIVE_PATH target "/${destination}" "/${manual}/${target}")
       string(APPEND text "${before}[${label}](${target}${anchor})")
+    elseif(target MATCHES "^docs/man/(.+)[.]([0-9])[.]scd$")
+      string(APPEND text "${before}${label} (`man ${CMAKE_MATCH_2} ${CMAKE_MATCH_1}`)")
     else()
       string(APPEND text "${before}${label} (`${target}` in the sources)")
     endif()
@@ -41,12 +44,8 @@ function(duet_install_page source page pages)
 endfunction()
 
 cmake_path(GET CMAKE_CURRENT_LIST_DIR PARENT_PATH source)
-file(GLOB pages RELATIVE "${source}" "${source}/docs/*.md" "${source}/examples/*/README.md")
-# Every page is for users, unless the index of the internals lists it.
-file(READ "${source}/docs/internals.md" index)
-string(REGEX MATCHALL "\\([A-Za-z-]+\\.md" internals "${index}")
-list(TRANSFORM internals REPLACE "\\(" "docs/")
-list(REMOVE_ITEM pages docs/internals.md ${internals})
+file(GLOB pages RELATIVE "${source}" "${source}/docs/*.md" "${source}/docs/*/*.md" "${source}/examples/*/README.md")
+list(FILTER pages EXCLUDE REGEX "^docs/internals/")
 foreach(page IN LISTS pages)
   duet_install_page("${source}" "${page}" "${pages}")
 endforeach()

@@ -54,6 +54,7 @@ Recommends:     ca-certificates
 Recommends:     resource-agents
 Suggests:       duet-fence-virt
 Suggests:       nftables
+Suggests:       openssl
 
 %description
 Duet keeps an ordered group of services (a floating address, haproxy, anything

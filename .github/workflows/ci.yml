@@ -70,7 +70,7 @@ jobs:
     timeout-minutes: 60
     container: rockylinux/rockylinux:9
     steps:
-      - name: Enable the repositories of docs/rhel.md
+      - name: Enable the repositories of docs/reference/packages.md
         run: |
           dnf install -y git python3 rpm-build dnf-plugins-core epel-release
           dnf config-manager --set-enabled crb highavailability

@@ -7,8 +7,8 @@ duet_library(fencexvm LAYER 6
   DEPENDS base clock keyfile loop net syslog xvm)
 target_compile_definitions(duet_fencexvm PRIVATE DUET_VERSION="${PROJECT_VERSION}")
 # Only the plain SHA functions are used. From the archive they are 40 kB; loading the shared library for them would cost
-# more than half of the start (docs/adr/0019-fence-xvm-path.md).
-# Not to sbin: that file belongs to Debian's fence-virt (docs/adr/0019-fence-xvm-path.md).
+# more than half of the start (docs/internals/adr/0019-fence-xvm-path.md).
+# Not to sbin: that file belongs to Debian's fence-virt (docs/internals/adr/0019-fence-xvm-path.md).
 duet_program(fence_xvm DESTINATION libexec/duet SOURCES main.cpp DEPENDS fencexvm xvm LINKS ${DUET_CRYPTO_ARCHIVE})
 duet_program(fence_virt DESTINATION libexec/duet SOURCES virt_main.cpp DEPENDS fencexvm xvm
   LINKS ${DUET_CRYPTO_ARCHIVE})

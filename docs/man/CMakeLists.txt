@@ -11,7 +11,9 @@ add_custom_command(OUTPUT "${CMAKE_CURRENT_BINARY_DIR}/duet-options.7.scd"
 set(pages)
 foreach(page duet.8 duet-admind.8 duetd.8 duet-execd.8 duet-virtd.8 fence_virt.conf.5 fence_xvm.8 IPaddr2.7
              duet-webd.8 duet-options.7 duet-alertd.8
-             duet-status.8 duet-resource.8 duet-stonith.8 duet-cluster.8 duet-config.8)
+             duet-status.8 duet-resource.8 duet-stonith.8 duet-cluster.8 duet-config.8
+             duet-alerts.7 duet-events.7 duet-file.5 duet-gate.7 duet-keepalived.7 duet-metrics.7 duet-pcs.7
+             duet-readiness.7 duet-rollout.7 duet-scripts.7 duet-stateless.7)
   string(REGEX REPLACE "^.*[.]" "" section "${page}")
   set(source "${CMAKE_CURRENT_SOURCE_DIR}/${page}.scd")
   if(page STREQUAL "duet-options.7")

@@ -24,7 +24,7 @@ the same notification.
 A webhook gets an HTTP POST with a JSON body. It is retried after 1 s, 2 s and so on, up to every 5 minutes. Each
 recipient has a queue of 500 notifications, which survives a restart.
 
-_/usr/share/doc/duet/alerts.md_ has the variables, the JSON, and which node sends what.
+*duet-alerts*(7) has the variables, the JSON, and which node sends what.
 
 # META OPTIONS
 

@@ -34,7 +34,7 @@ examples, add *--help* to a command.
 	Move the services, reboot the node and wait for Health OK; with *--all*, both nodes in turn. It needs Health OK and a
 	cluster that starts at boot, and respects the blocking locks of logind. *--force* accepts that a service with no
 	other node stops meanwhile. The job goes on without this command, and ends at the first doubt. See
-	/usr/share/doc/duet/planned-work.md.
+	/usr/share/doc/duet/guides/maintenance.md.
 
 *duet node attribute* [_NODE_] [--name _N_] | _NODE_ name=value...
 	Show or set node attributes. An empty value removes the attribute.

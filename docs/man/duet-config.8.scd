@@ -57,7 +57,7 @@ examples, add *--help* to a command.
 	A file of commands is read without a shell. Each command begins with *duet* or *pcs*, and has its usual defaults.
 	Comments, quotes and continued lines are as in *sh*. Other shell syntax, and commands that show, delete or act, are
 	refused with their line. A secret that is given as - keeps its value.
-	_/usr/share/doc/duet/configuration-file.md_ has the details.
+	*duet-file*(5) has the details.
 
 	A file in JSON needs _"schema": "duet.config/2"_ or _"duet.config/1"_; empty sections, the cluster's name and its nodes may
 	be omitted. A value may be a bare number or boolean. No default operations are added. A key that is given twice or
@@ -75,7 +75,7 @@ examples, add *--help* to a command.
 *duet config restore* _FILE_
 	Restore a saved configuration. Like *duet apply --prune*, but it also ends each standby, maintenance, ban, move,
 	*disable* and *unmanage* that the file does not have. A secret that this node no longer has is read from
-	_cluster/duet-secrets_ beside _FILE_. _/usr/share/doc/duet/backup.md_ explains how to make a complete backup, and
+	_cluster/duet-secrets_ beside _FILE_. _/usr/share/doc/duet/guides/backup.md_ explains how to make a complete backup, and
 	how to rebuild both nodes.
 
 *duet confirm*
@@ -103,14 +103,14 @@ examples, add *--help* to a command.
 *duet import* _CIB-FILE_|- [_NEW-FILE_]
 	List what of Pacemaker's CIB carries over, what has no effect, and what cannot be carried over; the exit code is 1 if
 	there is anything of the last kind. _NEW-FILE_ gets the configuration as JSON. No cluster is needed or changed.
-	_/usr/share/doc/duet/from-pacemaker.md_ has the details, and describes the names *pcs*, *crm_mon*, *crm_verify* and
+	*duet-pcs*(7) has the details, and describes the names *pcs*, *crm_mon*, *crm_verify* and
 	*stonith_admin* of the package duet-pcs.
 
 *duet import* [_NODE_=]_KEEPALIVED-CONF_|- [_NODE_=[_KEEPALIVED-CONF_]] [_NEW-FILE_]
 	Convert one node's keepalived.conf, or both nodes', to commands for *duet apply*. They are printed, or written to
 	_NEW-FILE_. Each directive is listed with its line: it carries over, has no effect, works differently, or cannot be
 	carried over; the exit code is 1 if there is anything of the last kind. With one file, the other node's priorities
-	are guessed. _/usr/share/doc/duet/from-keepalived.md_ has the directives and the limits.
+	are guessed. *duet-keepalived*(7) has the directives and the limits.
 
 # ALERTS
 

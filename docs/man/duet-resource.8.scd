@@ -188,7 +188,7 @@ examples, add *--help* to a command.
 	mode 0600, and joins the resource's *ready-files*. With *--dry-run*, only test it. Up to four files, such as a
 	certificate and its key, change together. A doubt about the new content ends the
 	command with 107 and the old files, unless *--force* is given. It is only a warning for a service that is down, and, without
-	*--safe*, for a copy of one node's present file. See /usr/share/doc/duet/planned-work.md.
+	*--safe*, for a copy of one node's present file. See *duet-rollout*(7).
 
 *duet rollout* _NAME_ *--back*
 	Roll out the files that the last roll-out of _NAME_ replaced on this node. Needs root.

@@ -115,7 +115,7 @@ examples, add *--help* to a command.
 *duet stonith sbd device setup* device=_PATH_... [watchdog-timeout=_N_] [allocate-timeout=_N_] [loop-timeout=_N_] [msgwait-timeout=_N_]
 	Initialise disks for *sbd*(8); times are in seconds. A disk that holds data or is in use is refused even with *--force*,
 	as is a msgwait that is too short. The default msgwait exceeds twice the watchdog's timeout plus the loop and I/O
-	timeouts; with less, Duet waits for the rest itself. See _/usr/share/doc/duet/sbd.md_.
+	timeouts; with less, Duet waits for the rest itself. See _/usr/share/doc/duet/reference/sbd.md_.
 
 *duet stonith sbd enable* device=_PATH_[@_NODE_]... [watchdog=_PATH_[@_NODE_]]... [_OPTION_=value]... [--no-watchdog-validation]
 	Set sbd up on both nodes with one to three shared disks. It starts with the next start of the cluster. The options are

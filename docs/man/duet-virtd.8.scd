@@ -184,7 +184,7 @@ the next command to run. Existing settings are kept unless an option overrides t
 	daemon started. A node listens for notices if its fence device has *notice=yes*; it uses the UDP port with the
 	number of the listener's port, which the node's firewall must allow. On a notice, the node queries the status of
 	the domain and fences it if the status is off. A kernel panic is detected only if the domain has a panic device
-	and kdump is not loaded: see _/usr/share/doc/duet/kernel-crashes.md_ on a node.
+	and kdump is not loaded: see _/usr/share/doc/duet/reference/fence-host.md_ on a node.
 
 	With a single local hypervisor, the daemon also sends a notice with each status answer "on". From these a node learns
 	that this daemon serves both nodes, and shortens its fencing delay to at most 1 s. It skips the delay if the notice

@@ -109,8 +109,8 @@ systemctl restart duet-webd
 _/usr/share/duet/monitoring_
 	Alert rules for Prometheus and a dashboard for Grafana.
 
-_/usr/share/doc/duet/monitoring.md_
-	The list of metrics, and how to configure Prometheus.
+_/usr/share/doc/duet/guides/monitoring.md_
+	How to configure Prometheus. *duet-metrics*(7) lists the metrics.
 
 # SEE ALSO
 

@@ -48,6 +48,11 @@ Start with *duet init*, *duet status*, *duet doctor* and *duet events*. Each sub
 *duet-config*(8)
 	*config*, *property*, *alert*, *export*, *apply*, *import*, *history*, *show*, *diff*, *rollback*, *confirm*
 
+The formats and the exact rules of single features are in *duet-alerts*(7), *duet-events*(7), *duet-file*(5),
+*duet-gate*(7), *duet-keepalived*(7), *duet-metrics*(7), *duet-pcs*(7), *duet-readiness*(7), *duet-rollout*(7),
+*duet-scripts*(7) and *duet-stateless*(7). The manual, which is ordered by task, begins at
+_/usr/share/doc/duet/README.md_.
+
 ## HELP
 
 *duet help* [_TOPIC_ | _COMMAND_...]
@@ -82,7 +87,7 @@ A command refuses an option that it cannot honour; its *--help* lists those that
 *--safe* [*--no-strict*]
 	Without this option, duet refuses a command that would leave down a service that it does not ask to stop. With it,
 	duet also refuses any doubt, and a stop, move or demotion of resources that were not named. With *--no-strict*,
-	moving them is allowed. A repair is never refused. See /usr/share/doc/duet/safe-changes.md.
+	moving them is allowed. A repair is never refused. See /usr/share/doc/duet/reference/changes.md.
 
 *--output-format*=*text*|*json*|*cmd*|*xml*|*classic*
 	Output format. _json_ is available for every command that shows something and for the result of every change; the

@@ -6,7 +6,7 @@ Each rule first proves itself: its own bad examples, laid out in a temporary tre
 pass. A rule that finds nothing in its bad example fails as a rule, whatever the real tree looks like.
 
 What each rule protects:
-  layers     the direction of dependencies: a file includes only what its library may use (docs/ARCHITECTURE.md)
+  layers     the direction of dependencies: a file includes only what its library may use (ARCHITECTURE.md)
   borders    each foreign library is seen by one folder only; core includes nothing that does I/O, time or chance
   purity     the compiled core has no undefined symbol for I/O, time, chance or threads
   order      nothing in core depends on addresses, hashes, clocks or hidden state: equal inputs, equal outputs
@@ -22,9 +22,9 @@ What each rule protects:
   protos     schemas: no maps, enumerations start with UNSPECIFIED, no number twice
   wire       the fields of the stream that a release has spoken stay, and none is added under its minor version
   format     every file is as clang-format 14 writes it
-  links      documents point to files that exist
+  links      documents point to files and headings that exist
   citations  every cited page, section, decision and id can be looked up in docs/
-  pages      no page for users has more than 3,000 words
+  pages      the pages for users have at most 50,000 words in all
   parts      the diagram of a node agrees with parts.hpp and with the folders
 """
 import argparse

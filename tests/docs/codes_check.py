@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""docs/finding-codes.md is made from the table of codes, and each code's advice is tried or has a reason why not.
+"""finding-codes.md is made from the table of codes, and each code's advice is tried or has a reason why not.
 
 DUET_REWRITE=1 writes the page anew.
 """
@@ -11,7 +11,7 @@ import re
 import sys
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-PAGE = ROOT / "docs/finding-codes.md"
+PAGE = ROOT / "docs/reference/finding-codes.md"
 ROW = re.compile(r'^\n// (.*)$|^DUET_CODE\((\w+),\s*"(.*)"\)', re.MULTILINE)
 INTRODUCTION = """# Finding codes
 
@@ -54,7 +54,7 @@ def main():
         PAGE.write_text(page, encoding="utf-8")
     faults = advice_faults({code for _, code, _ in rows if code})
     if PAGE.read_text(encoding="utf-8") != page:
-        faults.append("docs/finding-codes.md is out of date: DUET_REWRITE=1 tests/docs/codes_check.py")
+        faults.append("docs/reference/finding-codes.md is out of date: DUET_REWRITE=1 tests/docs/codes_check.py")
     print(*faults, sep="\n")
     return 1 if faults else 0
 

@@ -11,6 +11,7 @@ import os
 import re
 import subprocess
 import sys
+from pathlib import Path
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 FOLDERS = ("core", "platform", "daemon", "agents", "cli", "systemd", "tests", "tools", "docs", "examples", "proto",
@@ -37,10 +38,12 @@ def documents():
 
 def code(text):
     """(line number, code) of every fenced or indented block line and every span in backticks."""
-    fenced = False
+    fenced = ""
     for number, line in enumerate(text.splitlines(), 1):
         if line.lstrip().startswith("```"):
-            fenced = not fenced
+            fenced = "" if fenced else line.strip()
+        elif fenced == "```console" and not re.match(r"\w+# ", line):
+            continue  # output, which the replay compares
         elif fenced or line.startswith("    "):
             yield number, line.strip()
         else:
@@ -53,7 +56,8 @@ class Checker:
 
     def __init__(self):
         self.wrong = []
-        self.checked = {"paths": 0, "tool words": 0, "duet commands": 0, "codemap rows": 0, "codemap names": 0}
+        self.checked = {"paths": 0, "tool words": 0, "duet commands": 0, "codemap rows": 0, "codemap names": 0,
+                        "sessions": 0}
         self.duet = duet_table()
         self.options = duet_options()
         self.demo_words = demo_words()
@@ -98,7 +102,7 @@ class Checker:
 
     def duet_commands(self, page, number, piece):
         """`duet WORDS`: known to the command line, and not merely announced for later."""
-        if page.startswith("docs/protocol/"):
+        if page.startswith("docs/internals/protocol/"):
             return  # bytes and texts of the wire, no command lines
         for match in COMMAND.finditer(piece):
             words = [word for word in match.group(1).split() if re.fullmatch(r"[a-z][a-z-]*", word)]
@@ -116,9 +120,16 @@ class Checker:
                 if option not in self.options:
                     self.say(page, number, f"duet has no option --{option}")
 
+    def replayed(self, page):
+        """A page with a session is one that an end-to-end test types."""
+        if "```console" in Path(ROOT, page).read_text(encoding="utf-8"):
+            self.checked["sessions"] += 1
+            if not any(f'"{page}"' in test.read_text(encoding="utf-8") for test in Path(ROOT).glob("tests/e2e/*/*.py")):
+                self.say(page, 1, "no test in tests/e2e replays its console blocks")
+
     def codemap(self):
         """Each library of the build has its row, with its layer; each name that a row says to search for is there."""
-        page = "docs/ARCHITECTURE.md"
+        page = "docs/internals/ARCHITECTURE.md"
         rows = {}
         with open(os.path.join(ROOT, page), encoding="utf-8") as handle:
             for number, line in enumerate(handle, 1):
@@ -225,6 +236,7 @@ def main():
     checker.checked = dict.fromkeys(checker.checked, 0)
     for page in documents():
         checker.page(page)
+        checker.replayed(page)
     checker.codemap()
     for what, count in checker.checked.items():
         if count == 0:

@@ -20,7 +20,8 @@ NAMING = ("docs/man/*.scd", "systemd/*.service", "cli/**/*.cpp", "core/**/*.cpp"
 
 def prose(page):
     """The text without the targets of its links."""
-    return re.sub(r"\]\([^)]*\)| \(`[^`]*` in the sources\)|!?\[", "", page.read_text(encoding="utf-8"))
+    return re.sub(r"\]\([^)]*\)| \(`[^`]*` in the sources\)| \(`man \d [^`]*`\)|!?\[", "",
+                  page.read_text(encoding="utf-8"))
 
 
 def findings(manual):
@@ -30,11 +31,12 @@ def findings(manual):
              for name in re.findall(MANUAL + r"/([\w./-]*[a-z])", path.read_text(encoding="utf-8"))]
     if not links or not named:
         yield "no links or no names were found to check: this test does not work any more"
-    for_users = (ROOT / "README.md").read_text(encoding="utf-8").split("## Documentation")[1].split("| Internals")[0]
-    for name in re.findall(r"\]\(docs/([\w-]+\.md)", for_users):
-        if not (manual / name).exists():
-            yield f"the README sends users to {name}, which is not installed"
-    if (manual / "simulator.md").exists():
+    listed = {(manual / target).resolve() for page, target in links if page == manual / "README.md"}
+    for page in ROOT.glob("docs/*/*.md"):
+        name = page.relative_to(ROOT / "docs")
+        if name.parts[0] != "internals" and (manual / name).resolve() not in listed:
+            yield f"{name} is not installed, or the index does not list it"
+    if (manual / "internals").exists():
         yield "the pages for contributors are installed"
     for page, target in links:
         if not (page.parent / target).exists():

@@ -23,7 +23,7 @@ def of_programs():
 
 
 def of_manual():
-    text = (ROOT / "docs/install.md").read_text(encoding="utf-8")
+    text = (ROOT / "docs/reference/ports-and-files.md").read_text(encoding="utf-8")
     return {(service, protocol.lower(), ports.replace(" to ", "-")) for service, protocol, ports in
             re.findall(r"^\|[^|]*\| `(duet[\w-]*)` \| (TCP|UDP) (\d+(?: to \d+)?)", text, re.MULTILINE)}
 

@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: Apache-2.0
-"""Types the commands of docs/tutorial.md, in their order, and reads what the page promises: every `tools/demo ...`
+"""Types the commands of docs/start/tutorial.md, in their order, and reads what the page promises: every command
 of the ten-minute tour runs, and every line of output that the page shows must really appear (times, numbers and blanks
 apart). Then what the page only names: a second `up`, which must be quick, `url`, `plug`, `freeze`, `thaw`; and after
 each `down` nothing of the demo may be left. Needs root, like the demo.
@@ -20,49 +20,15 @@ import urllib.request
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 sys.path.insert(0, os.path.join(ROOT, "tests", "e2e"))
 
+from harness.manual import PATIENCE, Mismatch, steps, verify  # noqa: E402  pylint: disable=wrong-import-position
 from harness.traces import traces  # noqa: E402  pylint: disable=wrong-import-position
 
 SECOND_UP = 40.0  # seconds that `up` may take when packages, build and root are there
-PAGE = "docs/tutorial.md"
-PATIENCE = 45  # seconds until an output must be there: corosync's token, a fencing, a boot
+PAGE = "docs/start/tutorial.md"
 BOTH = "Online: [ server1 server4 ]"
-PROGRESS = re.compile(r"\w+: (starting|stopping) on \w+$")
 # Before these, people wait until all is well; so does the replay. A haproxy that is being restarted with its address is
 # not running, and a stop of it then is no failure that a status could show.
 HARM = ("crash", "unplug", "fencehost stop", "exec server1 -- systemctl stop")
-
-
-class Mismatch(Exception):
-    """The tutorial promises what does not happen."""
-
-
-def steps(text):
-    """[(command, [lines that the page shows after it])] of the tour."""
-    found, fenced = [], False
-    lines = iter(text.splitlines())
-    for line in lines:
-        if line.startswith("```"):
-            fenced = not fenced
-        elif fenced:
-            if line.strip():
-                found[-1][1].append(line)
-        elif line.startswith("    "):
-            if line.startswith("     "):
-                found[-1] = (found[-1][0] + "\n" + line.strip(), found[-1][1])
-            else:
-                found.append((line.strip(), []))
-    return found
-
-
-def plain(line):
-    """A line without what differs from run to run."""
-    line = re.sub(r"\d{4}-\d\d-\d\dT[\d:+Z]+", "TIME", line)
-    line = re.sub(r"\(commit \d+\)|\b\d+(\.\d+)?(ms|s|min)?\b(?!\.\d)", "N", line)
-    line = re.sub(r"web\d", "web", line)
-    line = re.sub(r"[.#]{40}", "BAR", line)  # of a drill's picture
-    line = re.sub(r"drills/\S+", "drills/FILE", line)
-    line = re.sub(r" via '.*' on server\d", " via CHANGE", line)  # what was last depends on where haproxy began
-    return re.sub(r"\s+", " ", line).strip()
 
 
 class Replay:
@@ -81,40 +47,18 @@ class Replay:
         done = subprocess.run(argv, **output, text=True, timeout=timeout, check=False)
         return done.returncode, done.stdout
 
-    def step(self, command, shown):
-        """Runs one command; repeats a command that only looks until the page's lines are there."""
-        print(f"$ {command.splitlines()[0]}", flush=True)
+    def step(self, step):
+        """Runs one command of the tour."""
+        print(f"$ {step.command.splitlines()[0]}", flush=True)
         self.count += 1
-        if command.startswith("nsenter"):
-            return self.fetch_loop(command)
-        words = shlex.split(command)
-        if words[0] != "tools/demo":
-            raise Mismatch(f"not a command of the demo: {command}")
-        words = words[1:]
+        if step.command.startswith("nsenter"):
+            return self.fetch_loop(step.command)
+        program, *words = shlex.split(step.command)
+        if program != "tools/demo":
+            raise Mismatch(f"not a command of the demo: {step.command}")
         if " ".join(words).startswith(HARM):
             self.wait_well()
-        end, closest = time.monotonic() + PATIENCE, None
-        while True:
-            status, output = self.demo(words, 900 if words[0] == "up" else 180)
-            missing = self.missing(shown, output)
-            if closest is None or len(missing) < len(closest[0]):
-                closest = missing, output
-            allowed = (0, 1) if "why" in words else (0,)  # why: 1 means that all is as it should be
-            if status in allowed and not missing:
-                return None
-            looks = words[0] == "status" or {"status", "why", "history"} & set(words)
-            if not looks or time.monotonic() > end:
-                wanted = "".join(f"\n  the page shows, but it did not say: {line}" for line in closest[0])
-                raise Mismatch(f"{command}: exit {status}{wanted}\n--- what came closest:\n{closest[1]}")
-            time.sleep(0.3)
-
-    @staticmethod
-    def missing(shown, output):
-        """Lines of the page that the output does not have. Of a change's progress, a quick step may not be seen."""
-        said = {plain(line) for line in output.splitlines()}
-        missing = [line for line in shown if plain(line) not in said]
-        progress = [line for line in shown if PROGRESS.match(line)]
-        return [line for line in missing if line not in progress or set(progress) <= set(missing)]
+        return verify(step, lambda: self.demo(words, 900 if words[0] == "up" else 180))
 
     def fetch_loop(self, command):
         """The loop of the second terminal, for three seconds."""
@@ -132,7 +76,6 @@ class Replay:
                 return
             time.sleep(0.5)
         raise Mismatch(f"the pair did not become well again:\n{output}")
-
 
     def must(self, *words, shows="", timeout=180):
         """Runs tools/demo, which must end with 0 and say `shows`; returns the seconds that it took."""
@@ -180,16 +123,15 @@ class Replay:
 def replay(name="readme", build=None):
     """Runs the tour and what it leaves out; always ends with `down`. Returns (number of commands, seconds of a second
     `up`). Raises Mismatch."""
-    with open(os.path.join(ROOT, PAGE), encoding="utf-8") as page:
-        tour = steps(page.read())
-    if len(tour) < 15 or sum(len(shown) for _, shown in tour) < 20:
+    tour = steps(PAGE)
+    if len(tour) < 15 or sum(len(step.shown) for step in tour) < 20:
         raise Mismatch(f"only {len(tour)} commands found in {PAGE}: this test does not work any more")
-    if tour[-1][0] != "tools/demo down":
-        raise Mismatch(f"the tour ends with '{tour[-1][0]}'")
+    if tour[-1].command != "tools/demo down":
+        raise Mismatch(f"the tour ends with '{tour[-1].command}'")
     run, before = Replay(name, build), traces(name)
     try:
-        for command, shown in tour[:-1]:
-            run.step(command, shown)
+        for step in tour[:-1]:
+            run.step(step)
         run.down(before)
         return run.count, run.again(before)
     finally:

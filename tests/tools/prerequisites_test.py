@@ -84,7 +84,7 @@ class Demo(PlayedMachine):
 
     def test_the_first_pages_need_no_sudo(self):
         checkout = Path(__file__).parents[2]
-        for page in ("README.md", "CONTRIBUTING.md", "docs/tutorial.md"):
+        for page in ("README.md", "CONTRIBUTING.md", "docs/start/tutorial.md"):
             self.assertNotRegex((checkout / page).read_text(encoding="utf-8"), r"sudo \w", page)
         self.assertRegex((checkout / "README.md").read_text(encoding="utf-8"),
                          r"(?ms)^    tools/demo up$.*^    tools/test$")

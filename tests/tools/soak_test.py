@@ -420,7 +420,7 @@ class Schedules(unittest.TestCase):
 
     def test_each_kind_has_an_action_and_is_documented_with_its_allowances(self):
         self.assertEqual(set(actions.ACTIONS), set(kinds.KINDS))
-        lines = Path(ROOT, "docs/soak.md").read_text(encoding="utf-8").splitlines()
+        lines = Path(ROOT, "docs/internals/soak.md").read_text(encoding="utf-8").splitlines()
         rows = [[cell.strip() for cell in line.split("|")[1:-1]] for line in lines if line.count("|") == 7]
         documented = {name.strip("` "): row[2:] for row in rows[2:] for name in row[0].split(",")}
         self.assertEqual(documented, {

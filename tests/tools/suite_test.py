@@ -300,10 +300,11 @@ class InputsOfThisCheckout(unittest.TestCase):
                              "tools/lab/node.py": self.files, "tests/e2e/harness/cluster.py": self.files,
                              "tests/e2e/agents/Puppet": self.files, "tools/packages.txt": self.files,
                              "tools/suite/real_nodes.py": self.files,
-                             "docs/fencing.md": {"packages/test_debs"}, "docs/man/duet.8.scd": {"packages/test_debs"},
+                             "docs/reference/fencing.md": {"packages/test_debs"},
+                             "docs/man/duet.8.scd": {"packages/test_debs"},
                              "tests/e2e/packages/manifest.txt": {"packages/test_debs"},
-                             "docs/install.md": {"packages/test_debs", "setup/test_newcomer"},
-                             "docs/tutorial.md": {"packages/test_debs", "setup/test_readme"},
+                             "docs/start/virtual-machines.md": {"packages/test_debs", "setup/test_newcomer"},
+                             "docs/start/tutorial.md": {"packages/test_debs", "setup/test_readme"},
                              "examples/ansible/README.md": {"packages/test_debs", "compatibility/test_automation"},
                              "tools/demo": {"setup/test_newcomer", "setup/test_readme"},
                              "tests/golden/cli/cluster/setup.txt": {"setup/test_newcomer"},
@@ -315,9 +316,9 @@ class InputsOfThisCheckout(unittest.TestCase):
     def test_the_simulator_depends_neither_on_the_command_line_nor_on_real_nodes(self):
         simulated = self.simulated - {"mutants"} | {"simulator"}  # unit tests find some mutants
         self.assertLessEqual({"fresh seeds", "campaign of storms", "fixed seeds", "each fault"}, simulated)
-        for path in ("cli/main.cpp", "tests/e2e/failover/test_power.py", "docs/fencing.md"):
+        for path in ("cli/main.cpp", "tests/e2e/failover/test_power.py", "docs/reference/fencing.md"):
             self.assertEqual(self.voided_by(path) & simulated, set(), path)
-        self.assertIn("simulator", self.voided_by("docs/tutorial.md"))
+        self.assertIn("simulator", self.voided_by("docs/start/tutorial.md"))
 
     def test_other_compilers_depend_on_the_sources(self):
         builds = {modes.DEBIAN_13_BUILD, "build with the libraries of RHEL 9", "build file by file"}

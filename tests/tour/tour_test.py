@@ -44,7 +44,7 @@ class InAPipe(unittest.TestCase):
         self.assertNotRegex(self.text, r"\033|Press Enter|\b(n[12]|vm[12]|d1|sim)\b|#\d")
 
     def test_it_plays_every_step_of_the_tutorial(self):
-        tutorial = (Path(__file__).parents[2] / "docs/tutorial.md").read_text(encoding="utf-8")
+        tutorial = (Path(__file__).parents[2] / "docs/start/tutorial.md").read_text(encoding="utf-8")
         steps = re.findall(r"^## \d\. (.*)$", tutorial, re.MULTILINE)
         self.assertEqual([step for step in steps if step not in self.scenes], ["Clean up"])
 

@@ -3,6 +3,7 @@
 
 import contextlib
 import os
+import shlex
 import signal
 import subprocess
 import threading
@@ -10,7 +11,7 @@ from typing import Iterator
 
 from . import build, example, fencehost, packages, prerequisites, procs, rootfs, simulated, web
 from .lab import Lab, LabError, Progress
-from .settings import VIP, as_root
+from .settings import CLUSTER, PREFIX, VIP, as_root
 
 URL = f"http://{VIP}/"
 _NO_NODES = "the demo's nodes cannot run on this machine"
@@ -107,17 +108,8 @@ def up(lab, build_dir, two_hosts=False, stock=False):
         web.enable(lab)
         for name in lab.nodes:
             web.publish(lab, name)
-    with progress.step("the nodes get to know each other: duet token, duet cluster auth"):
-        if server1.run(["duet", "pcsd", "status"], check=False).returncode != 0:
-            code = lab.node("server4").run(["duet", "token"]).stdout.strip()
-            server1.run(["duet", "cluster", "auth", "server4", f"--token={code}"])
-    with progress.step("the tutorial's group: examples/haproxy-pair/cluster.sh"):
-        done = server1.run(["sh", "-x", f"{example.IN_NODE}/cluster.sh"], timeout=120, check=False)
-        for line in (done.stderr + done.stdout).splitlines():
-            if line.strip() and not line.startswith(("+ set", "+ ip=", "+ netmask=", "+ map=")):
-                progress.say("  server1# " + line[2:] if line.startswith("+ ") else "  " + line)
-        if done.returncode != 0:
-            raise LabError(f"cluster.sh ended with {done.returncode}")
+    with progress.step("the tutorial's cluster: duet token, duet init"):
+        _init(lab)
         # The group may have begun on server4, which had fewer resources.
         procs.wait_until(lambda: "haproxy)" in status(server1) and "Started" in status(server1), 20, "status", 0.2)
         server1.run(["duet", "resource", "move", "hagroup", "server1", "--wait=30"], check=False, timeout=60)
@@ -132,6 +124,21 @@ def up(lab, build_dir, two_hosts=False, stock=False):
     steps = ("crash server1", "status", "exec server4 -- duet status", "down")
     print("Next: " + ", ".join(as_root(f"tools/demo {step}") for step in steps))
     return 0
+
+
+def _init(lab: Lab) -> None:
+    """Makes the manual's first cluster. Its check acts sooner than by default, so that a demo needs no patience."""
+    code = lab.node("server4").run(["duet", "token"]).stdout.strip()
+    plugs = ";".join(f"{node.name}:{node.spec.domain}" for node in lab.nodes.values())
+    for words in (["init", CLUSTER, "server4", f"--token={code}", f"--fence-map={plugs}", f"--vip={VIP}/{PREFIX}",
+                   "--service=haproxy", "--check-url=http://127.0.0.2/alive"],
+                  ["resource", "meta", "haproxy", "check-start-period=0s", "check-kill-after=500ms"]):
+        lab.progress.say(f"  server1# duet {shlex.join(words)}")
+        done = lab.node("server1").run(["duet", *words], timeout=240, check=False)
+        for line in (done.stderr + done.stdout).splitlines():
+            lab.progress.say("    " + line)
+        if done.returncode != 0:
+            raise LabError(f"duet {words[0]} ended with {done.returncode}")
 
 
 def _curl(lab: Lab) -> str:

@@ -43,7 +43,8 @@ def check_dependencies() -> None:
     missing = [line for line in needed
                if procs.run(["rpm", "--query", "--whatprovides", line.split()[0]], check=False).returncode != 0]
     if missing:
-        raise LabError(f"the build needs {', '.join(missing)}. Enable the repositories that docs/rhel.md names, then: "
+        raise LabError(f"the build needs {', '.join(missing)}. Enable the repositories that "
+                       "docs/reference/packages.md names, then: "
                        + as_root(f"dnf builddep {os.path.relpath(SPEC)}"))
 
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Reads the outages that a node reports; docs/events.md has the format."""
+"""Reads the outages that a node reports; duet-events(7) has the format."""
 
 import json
 from datetime import datetime

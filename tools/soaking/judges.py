@@ -18,7 +18,7 @@ OK_BEFORE_CUT = 45  # how long both nodes must report OK before the step `promis
 LEAVE = 5  # seconds that `cluster stop` may need to move the resources
 AFTERMATH = 30.0  # after a step has been undone, a fencing may still be under way, or the node may be booting
 AFTER_STALL = 15.0  # a stall can break the ring; the fencing follows within this time
-FIRST_RETRY, LONGEST_RETRY = 5, 300  # the delays double in between; see "Retries" in docs/resources.md
+FIRST_RETRY, LONGEST_RETRY = 5, 300  # the delays double in between; see "Retries" in docs/reference/resources.md
 SERVED_AFTER_RETRY = 10.0
 # The clients of each of Duet's services.
 CLIENTS = {"hagroup": ("web", "front"), "haproxy-clone": ("web",), "db-clone": ("database",), "dbip": ("database",)}

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The faults and commands of a soak, and what the judges allow for each. docs/soak.md states the same for people."""
+"""The faults and commands of a soak, and what the judges allow for each. soak.md states the same for people."""
 
 from enum import Enum
 from typing import NamedTuple

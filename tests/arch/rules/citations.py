@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """Every page, section, decision and id that the tree cites can be looked up in docs/.
 
-A page is a Markdown file of that name, or a name that a table of GLOSSARY maps to a link. A section is a numbered
-heading of that page, or has a row of its own in GLOSSARY. An id is defined by a table row in docs/ that begins with
-it, or by a heading that ends with it in parentheses. Mutants are defined by their list, which the docs link to.
+A page is a Markdown file of that name, and of that path if the citation begins with docs/. A section is a numbered
+heading of that page. An id is defined by a table row in docs/ that begins with it,
+or by a heading that ends with it in parentheses. Mutants are defined by their list, which the docs link to.
 """
 import dataclasses
 import pathlib
@@ -12,7 +12,6 @@ from collections.abc import Iterator
 
 from .tree import Tree
 
-GLOSSARY = "docs/developer-terms.md"
 MUTANTS = "tests/sim/mutants.txt"
 
 _SUFFIXES = (".cpp", ".hpp", ".proto", ".py", ".sh", ".cmake", ".md", ".scd", ".txt", ".story", ".case", ".service",
@@ -29,7 +28,7 @@ _ID = re.compile(r"""(?<![\w/+=\\.])(?!(?<=-)O)(
 # Between a name and its section, a comment may continue on the next line.
 _GAP = r"(?: |\n[ \t]*(?://+|#) )"
 _NUMBER = r"\d+(?:\.\d+)?"
-_PAGE = re.compile(rf"(?<![\w.*-])([A-Za-z0-9][\w-]*\.md|cluster-semantics)\b`?"
+_PAGE = re.compile(rf"(?<![\w.*-])((?:docs/[\w/]*)?[A-Za-z0-9][\w-]*\.md)\b`?"
                    rf"(?:(?:{_GAP}sections?)?{_GAP}({_NUMBER}(?:(?:,| -){_GAP}{_NUMBER})*)\b)?")
 _DECISION = re.compile(r"\bADR (\d+)\b")
 
@@ -62,31 +61,19 @@ def _defined_ids(text: str) -> Iterator[str]:
     return (_key(name) for name in candidates if _ID.fullmatch(name))
 
 
-def _add_glossary(index: _Index, glossary: pathlib.Path) -> None:
-    for names, link in re.findall(r"^\| (`[^|]+`) \| \[[^\]]*\]\(([^)]+)\)", _read(glossary), re.MULTILINE):
-        page, _, anchor = link.partition("#")
-        for citation in re.findall(r"`([^`]+)`", names):
-            name, _, section = citation.partition(" ")
-            known = index.sections.setdefault(name, set())
-            if section:
-                known.add(section)
-            elif not anchor:  # a name for one part of a page does not share the page's section numbers
-                known.update(_numbered_headings(glossary.parent / page))
-
-
 def _index(source: pathlib.Path, files: list[str]) -> _Index:
     index = _Index()
     for path in files:
         if not path.endswith(".md"):
             continue
         page = source / path
-        index.sections.setdefault(page.name, set()).update(_numbered_headings(page))
+        for name in (page.name, path):
+            index.sections.setdefault(name, set()).update(_numbered_headings(page))
         if path.startswith("docs/"):
             index.ids.update(_defined_ids(_read(page)))
-        if decision := re.match(r"docs/adr/(\d+)-", path):
+        if decision := re.match(r"docs/internals/adr/(\d+)-", path):
             index.decisions.add(int(decision.group(1)))
     index.ids.update(re.findall(r"^(P?M\d+) ", _read(source / MUTANTS), re.MULTILINE))
-    _add_glossary(index, source / GLOSSARY)
     return index
 
 
@@ -98,14 +85,14 @@ def _unresolved(text: str, index: _Index) -> Iterator[tuple[int, str]]:
     for match in _PAGE.finditer(text):
         name = match.group(1)
         if name not in index.sections:
-            yield match.start(), f"{name} is neither a page nor listed in {GLOSSARY}"
+            yield match.start(), f"{name} is no page"
             continue
         for section in re.findall(_NUMBER, match.group(2) or ""):
             if section not in index.sections[name]:
                 yield match.start(), f"{name} has no section {section}"
     for match in _DECISION.finditer(text):
         if int(match.group(1)) not in index.decisions:
-            yield match.start(), f"ADR {match.group(1)} is not in docs/adr"
+            yield match.start(), f"ADR {match.group(1)} is not in docs/internals/adr"
 
 
 def _citing_files(source: pathlib.Path, files: list[str]) -> list[str]:
@@ -120,8 +107,7 @@ def _citing_files(source: pathlib.Path, files: list[str]) -> list[str]:
 _DOCS = {
     "docs/rules.md": "## 3. Safety (SEC-IPC)\n### 3.1 More\n| S1 | x |\n| S4(a) | x |\n| SEC-IPC 5 | x |\n"
                      "| P0: a peer | x |\n| E01 | x |\n",
-    "docs/adr/0007-frames.md": "# Frames\n",
-    GLOSSARY: "| `old.md` | [Rules](rules.md) |\n| `old.md 9.2`, `part.md` | [Safety](rules.md#3-safety-sec-ipc) |\n",
+    "docs/internals/adr/0007-frames.md": "# Frames\n",
     MUTANTS: "M01 2000 a start before the fencing\n",
 }
 
@@ -138,16 +124,15 @@ class Citations:
         ({**_DOCS, "tools/run": "# F14\n"}, "tools/run:1: F14 is not defined"),
         ({**_DOCS, "docs/a.md": "| Name | L5 |\n"}, "docs/a.md:1: L5 is not defined"),
         ({**_DOCS, "README.md": "| L5 | only docs/ defines |\n"}, "L5 is not defined"),
-        ({**_DOCS, "core/a/x.cpp": "// See design.md.\n"}, "design.md is neither a page nor listed"),
-        ({**_DOCS, "core/a/x.cpp": "// cluster-semantics 5\n"}, "cluster-semantics is neither a page nor listed"),
-        ({**_DOCS, "core/a/x.cpp": "// old.md 3, 4\n"}, "old.md has no section 4"),
+        ({**_DOCS, "core/a/x.cpp": "// See design.md.\n"}, "design.md is no page"),
+        ({**_DOCS, "core/a/x.cpp": "// docs/old/rules.md\n"}, "docs/old/rules.md is no page"),
+        ({**_DOCS, "core/a/x.cpp": "// rules.md 3, 4\n"}, "rules.md has no section 4"),
         ({**_DOCS, "core/a/x.cpp": "// (rules.md section\n// 3.2)\n"}, "rules.md has no section 3.2"),
-        ({**_DOCS, "core/a/x.cpp": "// part.md 3\n"}, "part.md has no section 3"),
-        ({**_DOCS, "core/a/x.cpp": "// ADR 8\n"}, "ADR 8 is not in docs/adr"),
+        ({**_DOCS, "core/a/x.cpp": "// ADR 8\n"}, "ADR 8 is not in docs/internals/adr"),
     ]
     GOOD = [
         {**_DOCS, "core/a/x.cpp": "// S1, S4a, S4(a), E01, M01, P0, SEC-IPC, SEC-IPC 5, ADR 7, ADR 0007.\n"
-                                  "// docs/rules.md section 3, old.md 3 - 3.1, 9.2, and part.md.\n"},
+                                  "// docs/rules.md section 3, rules.md 3 - 3.1, and rules.md.\n"},
         {**_DOCS, "tools/x.py": "import a  # noqa: E402\nrun('cc -O2 X509 R199 SHA256 a/S2 *.md')\n"},
     ]
 

@@ -43,15 +43,23 @@ class Comments:
         return found
 
 
+def _anchors(page):
+    """The anchors that GitHub gives the headings of a page."""
+    text = re.sub(r"(?s)```.*?```", "", page.read_text(encoding="utf-8"))
+    return {re.sub(r"[^\w -]", "", heading.lower()).replace(" ", "-") for heading in re.findall(r"(?m)^#+ (.*)", text)}
+
+
 class Links:
     BAD = [
+        ({"docs/a.md": "# Part\n[x](#other)\n"}, "docs/a.md:2: link to #other"),
+        ({"docs/a.md": "[x](b.md#part)\n", "docs/b.md": "```\n# Part\n```\n"}, "docs/a.md:1: link to b.md#part"),
         ({"README.md": "See [the manual](docs/none.md).\n"}, "README.md:1: link to docs/none.md"),
         ({"docs/a.md": "x\n[up](../none.txt#part)\n"}, "docs/a.md:2: link to ../none.txt"),
         ({"docs/a.md": "![picture](p.png)\n"}, "docs/a.md:1: link to p.png"),
     ]
     GOOD = [
-        {"README.md": "[a](docs/a.md) [b](https://example.org/x) [c](#part) `[d](none)`\n```\n[e](none)\n```\n",
-         "docs/a.md": "[r](../README.md#top) [folder](../docs)\n"},
+        {"README.md": "# 1. A `b-c`\n[a](docs/a.md) [b](https://x.org/x) [c](#1-a-b-c) `[d](no)`\n```\n[e](no)\n```\n",
+         "docs/a.md": "[r](../README.md#1-a-b-c) [folder](../docs)\n"},
     ]
 
     @staticmethod
@@ -61,11 +69,11 @@ class Links:
             text = re.sub(r"```.*?```", lambda m: "\n" * m.group(0).count("\n"), tree.text(path), flags=re.DOTALL)
             text = re.sub(r"`[^`\n]*`", "", text)
             for match in re.finditer(r"\[[^\]]*\]\(([^)\s]+)[^)]*\)", text):
-                target = match.group(1).partition("#")[0]
-                if not target or re.match(r"^[a-z][a-z0-9+.-]*:", target):
+                target, _, anchor = match.group(1).partition("#")
+                if re.match(r"^[a-z][a-z0-9+.-]*:", target):
                     continue
-                base = tree.source / path
-                if not (base.parent / target).exists():
+                linked = (tree.source / path).parent / target if target else tree.source / path
+                if not linked.exists() or (anchor and linked.suffix == ".md" and anchor not in _anchors(linked)):
                     line = text.count("\n", 0, match.start()) + 1
-                    found.append(f"{path}:{line}: link to {target}, which does not exist")
+                    found.append(f"{path}:{line}: link to {match.group(1)}, which does not exist")
         return found

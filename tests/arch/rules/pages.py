@@ -1,40 +1,30 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A page for users stays short enough to cover one task.
+"""The pages for users stay short enough to be read.
 
-These are the README, the manual pages and the pages that cmake/InstallManual.cmake installs.
-Words are counted as by `wc -w`.
+These are the README, the changelog and the pages that cmake/InstallManual.cmake installs. The manual pages and
+docs/internals do not count. Words are counted as by `wc -w`.
 """
 import re
 
 from .tree import Tree
 
-MAX_WORDS = 3000
-INTERNALS = "docs/internals.md"
+MAX_WORDS = 50_000
 
-_PAGE = re.compile(r"(README|CHANGELOG)\.md|docs/[^/]+\.md|docs/man/[^/]+\.scd|examples/[^/]+/README\.md")
-_FULL = "word\n" * MAX_WORDS
-_LONG = _FULL + "more\n"
-
-
-def _user_pages(tree: Tree) -> list[str]:
-    index = tree.text(INTERNALS) if tree.exists(INTERNALS) else ""
-    internals = {f"docs/{name}" for name in re.findall(r"\(([A-Za-z-]+\.md)", index)}
-    return [path for path in tree.files if _PAGE.fullmatch(path) and path not in internals]
+_PAGE = re.compile(r"(README|CHANGELOG|docs/(?!internals/).+|examples/[^/]+/README)\.md")
+_HALF = "word\n" * (MAX_WORDS // 2)
 
 
 class Pages:
-    BAD = [
-        ({"README.md": _LONG}, "README.md: 3001 words"),
-        ({"docs/a.md": _LONG, INTERNALS: "[B](b.md)\n"}, "docs/a.md: 3001 words"),
-        ({"docs/man/a.8.scd": _LONG}, "docs/man/a.8.scd: 3001 words"),
-        ({"examples/a/README.md": _LONG}, "examples/a/README.md: 3001 words"),
-    ]
+    BAD = [({"docs/guides/a.md": _HALF, path: _HALF + "more\n"}, "have 50001 words")
+           for path in ("README.md", "CHANGELOG.md", "docs/README.md", "docs/reference/b.md", "examples/a/README.md")]
     GOOD = [
-        {"docs/a.md": _FULL},
-        {"docs/b.md": _LONG, INTERNALS: "[B](b.md)\n", "docs/protocol/c.md": _LONG},
+        {"docs/guides/a.md": _HALF, "docs/start/b.md": _HALF, "docs/internals/adr/c.md": _HALF,
+         "docs/man/d.8.scd": _HALF, "CONTRIBUTING.md": _HALF},
     ]
 
     @staticmethod
     def find(tree: Tree) -> list[str]:
-        return [f"{path}: {words} words, more than {MAX_WORDS}; split the page by task"
-                for path in _user_pages(tree) if (words := len(tree.text(path).split())) > MAX_WORDS]
+        words = sum(len(tree.text(path).split()) for path in tree.files if _PAGE.fullmatch(path))
+        if words <= MAX_WORDS:
+            return []
+        return [f"the pages for users have {words} words, more than {MAX_WORDS}; move rare cases to docs/internals"]

@@ -3,7 +3,7 @@
 import re
 
 PARTS = "core/node/parts.hpp"
-PAGE = "docs/ARCHITECTURE.md"
+PAGE = "docs/internals/ARCHITECTURE.md"
 GROUPS = {"Base": "base", "Config": "config", "Fencing": "fencing", "Resource": "resources", "Member": "members"}
 
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The rule of docs/safe-changes.md, as a script meets it: no terminal, and no option that asks for safety.
+"""The rule of docs/reference/changes.md, as a script meets it: no terminal, and no option that asks for safety.
 Commands that would leave a service down: a broken or last node, a pinned resource, a clone, two at once. Also
 --safe."""
 

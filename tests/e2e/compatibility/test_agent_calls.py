@@ -110,7 +110,7 @@ def _calls_in(text):
 
 
 def test_installed_agents(c):
-    """Each option that an installed agent passes is known, or docs/agent-calls.md names that agent."""
+    """Each option that an installed agent passes is known, or duet-pcs(7) names that agent."""
     callers = defaultdict(set)
     for recipe in ("database", "vm"):
         for path in filter(Path.is_file, Path(rootfs.ensure(recipe)[0], "usr/lib/ocf").rglob("*")):
@@ -118,12 +118,12 @@ def test_installed_agents(c):
                 callers[call].add(path.name)
     expect({"rabbitmq-cluster", "drbd-attr"} <= callers["cibadmin", "--xpath"]
            and "pgsql" in callers["crm_resource", "-B"], "the scan misses calls")
-    page = Path(ROOT, "docs/agent-calls.md").read_text()
+    page = Path(ROOT, "docs/man/duet-pcs.7.scd").read_text()
     unanswered = []
     for (program, option), agents in sorted(callers.items()):
         said = c.sh("server1", f"{AGENTS_PATH} {program} {option} 2>&1 >/dev/null", check=False)
         if option.startswith("/") or re.search("not support|no such program|not found", said):
-            unanswered += [f"{agent}: {program} {option}" for agent in agents if f"`{agent}`" not in page]
+            unanswered += [f"{agent}: {program} {option}" for agent in agents if f"*{agent}*" not in page]
     expect(not unanswered, "\n".join(unanswered))
 
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""examples/from-keepalived on a pair that keepalived serves, and what docs/from-keepalived.md says about the result."""
+"""examples/from-keepalived on a pair that keepalived serves, and what the manual says about the result."""
 
 from pathlib import Path
 

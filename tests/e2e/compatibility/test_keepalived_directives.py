@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The rows of the table in docs/from-keepalived.md that its example does not use.
+"""The rows of the table in duet-keepalived(7) that its example does not use.
 Groups, alerts, preemption, and service checks on a clone. test_scripts.py has trackers and notify scripts."""
 
 import time

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """`duet cluster take-over` and `hand-back` on two paired machines that keepalived serves, as
-docs/replacing-keepalived.md describes them."""
+duet-keepalived(7) describes them."""
 
 import contextlib
 

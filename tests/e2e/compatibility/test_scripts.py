@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""docs/scripts.md: trackers and notify scripts."""
+"""duet-scripts(7): trackers and notify scripts."""
 
 from harness.runner import expect
 from lab.settings import BACKENDS

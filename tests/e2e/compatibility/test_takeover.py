@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""`duet cluster take-over` and `hand-back` on a pair that pcs has set up, as docs/from-pacemaker.md describes them.
+"""`duet cluster take-over` and `hand-back` on a pair that pcs has set up, as the manual describes them.
 With the haproxy group and with PostgreSQL; also the removal of Pacemaker."""
 
 import itertools
@@ -16,12 +16,12 @@ from lab import debs
 from lab.database import AGENTS_PATH, Database, Writer
 
 
-def _pacemaker_pair(c, database=False):
+def pacemaker_pair(c, database=False):
     PacemakerPair(c.lab).up(c.journal, None, database)
     c.sh("server1", "pcs resource defaults update resource-stickiness=100; pcs cluster enable --all")
 
 
-def _install_duet(c):
+def install_duet(c):
     for node in c.nodes:
         c.sh(node, "systemctl disable --now pcsd", timeout=200)  # pcsd may ignore SIGTERM
         c.install(node, debs.make(c.build_dir).files["duet"])
@@ -72,10 +72,10 @@ def _expect_way_back(c, cause):
 
 def test_haproxy_group(c):
     """Takeovers that are refused or fail, one that succeeds, and the way back: no restart and no failed request."""
-    _pacemaker_pair(c)
+    pacemaker_pair(c)
     c.sh("server1", "pcs resource create marker ocf:labtest:Puppet op monitor interval=1h --wait=60", timeout=90)
     active = c.wait(Bench(c.lab, None, None).active, 60, "Pacemaker serves").name
-    _install_duet(c)
+    install_duet(c)
     boots, served = c.boots(), c.unit_start(active)
     with Watch(c) as watch:
         c.sh("server1", "pcs constraint ticket add site marker loss-policy=freeze")
@@ -112,9 +112,9 @@ def test_haproxy_group(c):
 
 def test_duetd_cannot_start(c):
     """Pacemaker gets the resources back when duetd fails on one node."""
-    _pacemaker_pair(c)
+    pacemaker_pair(c)
     active = c.wait(Bench(c.lab, None, None).active, 60, "Pacemaker serves").name
-    _install_duet(c)
+    install_duet(c)
     served = c.unit_start(active)
     c.sh("server4", "echo DUETD_OPTIONS=--no-such-option >/etc/default/duetd")
     _expect_way_back(c, "duetd.service failed to start")
@@ -124,10 +124,10 @@ def test_duetd_cannot_start(c):
 
 def test_postgresql(c):
     """Primary and standby keep their processes and lose no write; afterwards Duet switches them over."""
-    _pacemaker_pair(c, database=True)
+    pacemaker_pair(c, database=True)
     database = Database(c.lab, "pcs")
     database.set_up(synchronous=True)
-    _install_duet(c)
+    install_duet(c)
 
     def postmasters():
         return [c.sh(node, "head -3 /var/lib/postgresql/*/main/postmaster.pid") for node in c.nodes]
@@ -156,13 +156,13 @@ def _interrupt(c, command, line, node="server1"):
 
 def test_interruptions(c):
     """Each direction is killed at each step, and repeated on either node: nothing restarts, no attribute is lost."""
-    _pacemaker_pair(c, database=True)
+    pacemaker_pair(c, database=True)
     Database(c.lab, "pcs").set_up(synchronous=True)
     c.sh("server1", "pcs cluster enable --all; pcs property set dc-deadtime=3s; "
                     "pcs node attribute server4 old-data-status=LATEST; "
                     "pcs resource create flag ocf:pacemaker:attribute name=flag --wait=60; "
                     "attrd_updater -n note -U 'a <b>, c'", timeout=120)
-    _install_duet(c)
+    install_duet(c)
     look = (f"systemctl -q is-active duetd && {AGENTS_PATH}; "
             "head -3 /var/lib/postgresql/*/main/postmaster.pid; stat -c %y /run/opa-flag.state; "
             "for name in flag note; do crm_attribute -N $(uname -n) -l reboot -n $name -Gq; done")
@@ -190,9 +190,9 @@ def test_interruptions(c):
 
 def test_abandoned_hand_back(c):
     """The attributes that an abandoned hand-back has left on one node lose against those of a later one."""
-    _pacemaker_pair(c)
+    pacemaker_pair(c)
     c.sh("server1", "pcs property set dc-deadtime=3s")
-    _install_duet(c)
+    install_duet(c)
     _take_over(c)
     for value, node in (("older", "server1"), ("old", "server1"), ("new", "server4")):
         c.duet(node, "cluster start --all --wait=60")
@@ -209,9 +209,9 @@ def test_abandoned_hand_back(c):
 
 def test_hand_back_is_repeated_while_duetd_ends(c):
     """A repeated hand-back has reached duetd, which the interrupted one then stops. The question holds it that long."""
-    _pacemaker_pair(c)
+    pacemaker_pair(c)
     c.sh("server1", "pcs property set dc-deadtime=3s")
-    _install_duet(c)
+    install_duet(c)
     _take_over(c)
     for name, node in c.nodes.items():
         node.write("/run/systemd/system/duetd.service.d/slow.conf", "[Service]\nExecStopPost=/bin/sleep 5\n")
@@ -229,8 +229,8 @@ def test_hand_back_is_repeated_while_duetd_ends(c):
 
 def test_dlm_is_imported_and_named_at_the_hand_back(c):
     """Duet takes over a DLM clone that pcs has created. The clone is disabled, because containers have no DLM."""
-    _pacemaker_pair(c)
-    _install_duet(c)
+    pacemaker_pair(c)
+    install_duet(c)
     c.sh("server1", "pcs property set no-quorum-policy=freeze && pcs resource create dlm ocf:pacemaker:controld "
                     "op monitor interval=30s on-fail=fence clone interleave=true ordered=true --disabled && "
                     "crm_resource --wait", timeout=120)
@@ -243,8 +243,8 @@ def test_dlm_is_imported_and_named_at_the_hand_back(c):
 
 def test_dry_run_knows_the_alert_user(c):
     """An agent or a log file that only hacluster may use is found before anything is changed."""
-    _pacemaker_pair(c)
-    _install_duet(c)
+    pacemaker_pair(c)
+    install_duet(c)
     for node in c.nodes:
         c.sh(node, "install -m 700 -o hacluster /bin/true /usr/local/bin/tell; "
                    "install -m 600 -o hacluster /dev/null /var/log/told")
@@ -261,7 +261,7 @@ def test_dry_run_knows_the_alert_user(c):
 
 def test_removal_of_pacemaker(c):
     """The guide's commands restart nothing and leave all agents in use. On server4 the reader skips `apt-mark`."""
-    _pacemaker_pair(c)
+    pacemaker_pair(c)
     alert = "/usr/share/pacemaker/alerts/alert_file.sh.sample"
     for node in c.nodes:
         c.sh(node, "install -m 666 /dev/null /var/log/told; "
@@ -270,11 +270,12 @@ def test_removal_of_pacemaker(c):
                     "pcs resource create reach ocf:pacemaker:ping host_list=127.0.0.1 attempts=1 clone --wait=60",
          timeout=120)
     active = c.wait(Bench(c.lab, None, None).active, 60, "Pacemaker serves").name
-    _install_duet(c)
+    install_duet(c)
     _take_over(c)
     before = c.unit_start(active), c.boots()
-    guide = Path(ROOT, "docs/from-pacemaker.md").read_text().split("no longer need the way back")[1].split("\n## ")[0]
-    commands = re.findall(r"(?m)^    sudo (.*)", guide)
+    page = Path(ROOT, "docs/start/from-pacemaker.md").read_text()
+    guide = page.split("no longer need the way back")[1].split("\n## ")[0]
+    commands = re.findall(r"(?m)^    (\S.*)", guide)
     for node, lines in (("server1", commands), ("server4", [line for line in commands if "apt-mark" not in line])):
         for line in lines:
             c.sh(node, f"yes | DEBIAN_FRONTEND=noninteractive {line}", timeout=300)

@@ -9,7 +9,7 @@ from lab.settings import VIP
 
 # (whether a start succeeds, Duet's verdict)
 VALID, BROKEN = (True, "passed"), (False, "failed")
-UNTESTED, ONLY_A_START_SHOWS = (True, "untested"), (False, "passed")  # docs/readiness.md lists both kinds
+UNTESTED, ONLY_A_START_SHOWS = (True, "untested"), (False, "passed")  # duet-readiness(7) lists both kinds
 
 Server = namedtuple("Server", "unit file setup agent layouts unit_layouts")
 

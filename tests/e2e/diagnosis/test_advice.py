@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-"""In each state of docs/waiting.md, the command that Duet prints brings the service back. And lone-start needs none."""
+"""In each state in which Duet waits for an administrator, the command that it prints brings the service back.
+And lone-start needs none."""
 
 import re
 import time

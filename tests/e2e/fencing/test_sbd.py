@@ -87,7 +87,7 @@ def _reset_by_watchdog_test(c, node):
 
 
 def _set_up(c):
-    """The steps of docs/production.md."""
+    """The steps of docs/start/two-hosts.md."""
     c.pair()
     c.duet("server1", "resource op defaults timeout=80s")
     _attach_disks(c)
@@ -126,7 +126,7 @@ def _leave_only_sbd(c):
 
 @contextlib.contextmanager
 def _late_corosync(c, node):
-    """The drop-in of docs/sbd.md. Without it, a fast machine is back within msgwait, which cancels its fencing."""
+    """The drop-in of sbd.md. Without it, a fast machine is back within msgwait, which cancels its fencing."""
     drop_in = "/etc/systemd/system/corosync.service.d/late.conf"
     c.nodes[node].write(drop_in, f"[Service]\nExecStartPre=/bin/sleep {MSGWAIT}\n")
     c.sh(node, "systemctl daemon-reload; sync")
@@ -347,7 +347,7 @@ def test_two_disks_are_lost(c):
 
 
 def test_removal(c):
-    """The steps of docs/sbd.md stop sbd on both nodes, and neither node resets."""
+    """The steps of docs/reference/sbd.md stop sbd on both nodes, and neither node resets."""
     _ready(c)
     boots = _boot_ids(c)
     c.refused("stonith sbd disable", "disk")

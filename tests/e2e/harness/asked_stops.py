@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Which services a command line asks to stop, by the rule of docs/safe-changes.md.
+"""Which services a command line asks to stop, by the rule of docs/reference/changes.md.
 
 This is a second reading of the rule. It knows the typed words and the exported configuration, and nothing of what Duet
 answers or expects. A service is a primitive resource or the fencing of a node.

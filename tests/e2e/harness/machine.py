@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What duet-admind asks of duet-execd, spoken from outside a node: docs/protocol/local-ipc.md in a second hand."""
+"""What duet-admind asks of duet-execd, spoken from outside a node: local-ipc.md in a second hand."""
 
 import socket
 import struct

@@ -266,7 +266,7 @@ def test_beside_pacemaker(c):
 
 
 def test_uninstall_under_the_service(c):
-    """The steps of install.md remove Duet from both nodes, and no request fails."""
+    """The steps of docs/guides/uninstalling.md remove Duet from both nodes, and no request fails."""
     c.ready("server1")
     c.pair()
     started = c.unit_start("server1")

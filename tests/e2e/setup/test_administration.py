@@ -105,7 +105,7 @@ def test_every_change_goes_unnoticed(c):
 
 
 def test_a_node_gets_a_new_key(c):
-    """As docs/operating.md says, while the service runs: the other node trusts the new key once it is told to (R44)."""
+    """As the manual says, while the service runs: the other node trusts the new key once it is told to (R44)."""
     ready(c)
     served = c.unit_start("server1")
     c.sh("server4", "systemctl stop duet-admind; rm /var/lib/duet-admind/identity.pem; systemctl start duet-admind")

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""From two machines that have the programs and no cluster to a fenced pair: as install.md says, and in the words of the
+"""From two machines that have the programs and no cluster to a fenced pair: as the manual says, and in the words of the
 tutorial, those of pcs 0.9 and those since 0.10.
 The installation begins on stock machines. The README's `tools/demo up` is typed too."""
 
@@ -9,7 +9,7 @@ import shlex
 import subprocess
 import time
 
-from harness import checkers
+from harness import checkers, manual
 from harness.runner import expect, figure
 from harness.terminal import Terminal
 from harness.watch import Watch
@@ -18,7 +18,7 @@ from lab.build import ROOT
 from lab.settings import VIP
 
 PASSWORD = "s3cret of both"
-BEGIN, END = "## Two machines of your own", "## Firewall ports"
+PAGE = "docs/start/virtual-machines.md"
 RESOURCES = [  # command, words that `status` must show afterwards
     ("property set stonith-enabled=false", ["No resources"]),
     (f"resource create VIP ocf:heartbeat:IPaddr2 ip={VIP} cidr_netmask=24 op monitor interval=30s",
@@ -34,20 +34,6 @@ OLD = {"auth": "cluster auth server1 server4", "setup": "cluster setup --name Te
 NEW = {"auth": "host auth server1 server4", "setup": "cluster setup TestCluster server1 server4"}
 
 
-def readme_commands():
-    """[(machine, command)] of the manual's section: what is indented, on the machine that the text before names."""
-    with open(os.path.join(ROOT, "docs/install.md"), encoding="utf-8") as page:
-        text = page.read()
-    found, machine = [], None
-    for line in text[text.index(BEGIN):text.index(END)].splitlines():
-        if re.match(r" {8}\S", line):
-            found.append((machine, line.strip()))
-        else:
-            named = re.findall(r"[Oo]n (server\d|both machines|HOST)", line)
-            machine = named[-1] if named else machine
-    return found
-
-
 def test_the_readmes_way(c):
     """At most 3 commands from the installed programs to a cluster, at most 8 to the fenced pair; no file is edited.
     The machines are as Debian leaves them."""
@@ -57,9 +43,7 @@ def test_the_readmes_way(c):
                f"the packaged services run on {name}")
         expect(c.sh(name, "hostname") == f"{name}.{stock.DOMAIN}", c.sh(name, "hostname"))
         expect("Nodes:            1" in c.sh(name, "corosync-quorumtool -s"), "no ring of one node")
-        for where, line in readme_commands():
-            if where == "both machines" and "systemctl" in line:
-                c.sh(name, line.removeprefix("sudo "))
+        c.sh(name, manual.command(PAGE, "systemctl stop"))
     for words in ("status", "cluster start", "cluster start --all", "cluster enable", "cluster config"):
         done = c.duet("server1", words, check=False)
         expect(done.returncode != 0 and "Fix:  duet init " in done.stderr, f"{words} without a cluster: {done.stderr}")
@@ -74,28 +58,18 @@ test_the_readmes_way.machines = test_the_readmes_way.stock = True
 
 def follow_the_set_up(c):
     """Runs the manual's commands of Duet, up to a fenced pair with haproxy. Returns their number."""
-    commands = [(where, line) for where, line in readme_commands() if not re.search(r"apt install|systemctl", line)]
+    commands, formed = [], None
+    with manual.Page(c, PAGE) as page:
+        while page.left:
+            line = page.left[0].command
+            expect("no groups" not in page.step(), "the key controls every guest")
+            commands += [line] if line.startswith("duet") else []
+            if formed is None and c.is_online("server1") and c.is_online("server4"):
+                formed = len(commands)
     expect(len(commands) <= 8, f"{len(commands)} commands")
-    code, formed, offered = None, None, None
-    for number, (where, line) in enumerate(commands, 1):
-        words = shlex.split(line.replace("192.168.122.100", VIP).replace("CODE", code or ""))
-        expect(words.pop(0) == "sudo", f"not for root: {line}")
-        if where == "HOST":  # with what the node has printed
-            expect(words[:2] == offered[:2], f"{line} is not what was printed: {offered}")
-            done = fencehost.set_up(c.lab.settings, c.journal, offered[1:], new=True)
-            expect(done.returncode == 0, f"HOST# {line}: exit {done.returncode}\n{done.stdout}{done.stderr}")
-            expect("no groups" not in done.stdout, f"the key controls every guest:\n{done.stdout}")
-            continue
-        done = c.nodes[where].run(words, timeout=90, check=False)
-        expect(done.returncode == 0, f"{where}# {line}: exit {done.returncode}\n{done.stdout}{done.stderr}")
-        if words[1] == "token":
-            code = done.stdout.strip()
-        if "distribute" in words:
-            offered = shlex.split(done.stdout)
-        if formed is None and c.is_online("server1") and c.is_online("server4"):
-            formed = number
-    expect(commands[-1][1] == "sudo duet doctor", "the set-up does not end with doctor")
+    expect(commands[-1] == "duet doctor", "the set-up does not end with doctor")
     expect(formed is not None and formed <= 3, f"a cluster after {formed} commands")
+    c.duet("server1", "doctor")
     c.wait_settled()
     c.wait(lambda: c.where("haproxy"), 20, "haproxy started")
     return len(commands)

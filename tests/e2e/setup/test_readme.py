@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The tour of docs/tutorial.md, typed by a newcomer, in a demo of its own beside this lab.
+"""The tour of docs/start/tutorial.md, typed by a newcomer, in a demo of its own beside this lab.
 Also a second `up`, a `down` that leaves nothing, and tools/record-demo."""
 
 import os
@@ -22,10 +22,7 @@ def test_the_tour_does_what_it_says(c):
     """Every command of the ten-minute tour runs and shows what the tutorial shows; a second `up` is quick; `down`
     leaves nothing."""
     own = os.path.join(ROOT, "build", "gate")  # which `up` would use, and bring up to date, by itself
-    try:
-        count, second = readme_replay.replay("readme", None if c.build_dir == own else c.build_dir)
-    except readme_replay.Mismatch as mismatch:
-        raise AssertionError(str(mismatch)) from mismatch
+    count, second = readme_replay.replay("readme", None if c.build_dir == own else c.build_dir)
     expect(count >= 20, "hardly any command was found")
     figure("second tools/demo up", second, readme_replay.SECOND_UP)
 

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""The services' files of a pair that install.md has set up: nothing is copied by hand, and no list is edited.
+"""The services' files of a pair that the manual has set up: nothing is copied by hand, and no list is edited.
 A roll-out, a first certificate, a second service, a replaced node, and root's consent."""
 
 import re
@@ -8,10 +8,9 @@ import subprocess
 import tempfile
 from pathlib import Path
 
-from harness import checkers, replacement
+from harness import checkers, manual, replacement
 from harness.runner import expect
 from lab import example
-from lab.build import ROOT
 from lab.settings import VIP
 from setup.test_newcomer import PASSWORD, follow_the_set_up
 
@@ -22,13 +21,13 @@ TLS = "listen secure\n    bind *:443 ssl crt " + PEM + "\n    http-request retur
 
 
 def _later_commands():
-    """The commands that install.md gives after the set-up."""
-    text = Path(ROOT, "docs/install.md").read_text(encoding="utf-8")
-    lines = re.findall(r"(?m)^ {4}sudo duet (.*)$", text[:text.index("## Firewall ports")])
-    return [line.replace("192.168.122.101", SECOND) for line in lines]
+    """The commands that the manual gives after the set-up."""
+    return [manual.command(page, words).removeprefix("duet ") for page, words in (
+        ("docs/guides/rollouts.md", "duet rollout"), ("docs/guides/rollouts.md", "site.pem site.pem"),
+        ("docs/guides/services.md", "--service=nginx"), ("docs/incidents/replacing-a-node.md", "node replace"))]
 
 
-def _certificate():
+def certificate():
     key = subprocess.check_output(["openssl", "ecparam", "-genkey", "-name", "prime256v1", "-noout"], text=True)
     sign = ["openssl", "x509", "-new", "-subj", "/CN=site", "-key", "/dev/stdin", "-days", "2"]
     return key + subprocess.check_output(sign, input=key, text=True)
@@ -67,7 +66,7 @@ def test_the_manuals_way(c):
         _await_header(c, f"http://{VIP}/", "web")
 
         c.server4.write("/root/draft.cfg", draft + TLS)
-        c.server4.write("/root/site.pem", _certificate())
+        c.server4.write("/root/site.pem", certificate())
         _in_root(c, certify, "server4")
         _await_header(c, f"https://{VIP}/", "x-tls")
         expect(_on_both(c, f"stat -c '%a %U:%G' {PEM}") == {"600 root:root"}, "the key is not root's alone")
@@ -123,7 +122,7 @@ def test_consent_is_roots_on_each_node(c):
     for words in ("not compared: own.map.", "on server1: duet consent give", "on server4: duet consent give"):
         expect(words in said, said)
     old = c.sh("server1", f"cat {CONFIG}")
-    c.server1.write("/root/site.pem", _certificate())
+    c.server1.write("/root/site.pem", certificate())
     c.server1.write("/root/good", f"{old}\n{TLS}")
     c.server1.write("/root/bad", f"{old}\n{TLS}".replace("monitor-uri /alive", "tcp-request connection reject"))
     both = f"{PEM} site.pem {CONFIG}"

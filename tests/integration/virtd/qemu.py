@@ -317,7 +317,7 @@ def job_is_stuck():
 
 
 class Listener:
-    """What a node hears of the host: each notice once, checked as docs/protocol/fence-xvm.md describes it."""
+    """What a node hears of the host: each notice once, checked as docs/internals/protocol/fence-xvm.md describes it."""
 
     def __init__(self, lab):
         sign = lambda key, data: hmac.new(key, data, "sha256").digest()

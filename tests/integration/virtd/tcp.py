@@ -59,7 +59,7 @@ def ask(lab, code, *arguments, agents=None, key="key"):
 
 
 def tcp_request(key, operation, domain):
-    """A signed request as docs/protocol/fence-xvm.md describes it."""
+    """A signed request as docs/internals/protocol/fence-xvm.md describes it."""
     head = struct.pack("<BBBB64s30s6s4sI", operation, 2, 0, 0, domain.encode(), b"", os.urandom(6), os.urandom(4), 0)
     return head + digest(key, head + bytes(64))
 

@@ -120,7 +120,7 @@ def digest(key, data):
 
 
 def packet(key, operation, domain, address="10.99.0.2", port=1229, seqno=None):
-    """A signed request as docs/protocol/fence-xvm.md describes it."""
+    """A signed request as docs/internals/protocol/fence-xvm.md describes it."""
     head = struct.pack("<BBBB64s28sH6sII", operation, 2, 4, 0, domain.encode(), socket.inet_aton(address), port,
                        os.urandom(6), struct.unpack("<I", os.urandom(4))[0] if seqno is None else seqno, 2)
     return head + digest(key, head + bytes(64))
