@@ -211,7 +211,10 @@ void JobBoard::keep_up(Nodes& nodes) {
 Result<void> JobBoard::check_step(PlannedJob::Kind kind) const {
   const std::lock_guard lock{mutex_};
   for (const KeptJob& kept : jobs_) {
-    if (kept.is_own && kept.job.is_running() && kept.job.kind != kind) return job_in_progress(kept.job);
+    const bool forms_cluster =
+        kept.job.kind == PlannedJob::Kind::replacement && kind == PlannedJob::Kind::corosync_change;
+    if (kept.is_own && kept.job.is_running() && kept.job.kind != kind && !forms_cluster)
+      return job_in_progress(kept.job);
   }
   return {};
 }

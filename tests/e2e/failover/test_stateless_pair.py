@@ -77,20 +77,6 @@ def test_another_resource_needs_a_device(c):
     c.duet("server1", "resource delete data")
 
 
-def test_a_frozen_node_is_taken_over(c):
-    """Its kernel answers for the address, and its duet-admind does not."""
-    _serving_on(c, "server1")
-    with Watch(c) as watch:
-        c.server1.freeze()
-        c.wait(lambda: _holds(c, "server4"), 20, "the takeover")
-        watch.wait_served(10)
-        figure("takeover from a frozen node", watch.stop(1).gap(), 4.5)
-    expect("is in use by" in c.sh("server4", "journalctl -u duetd -o cat"), "the frozen node has not answered")
-    c.server1.thaw()
-    c.wait(lambda: not _holds(c, "server1"), 30, "the old copy is gone")
-    expect(not c.failed_actions("server4"), c.text_status("server4"))
-
-
 def test_the_question_passes_a_filter_and_is_slow_enough(c):
     """Only corosync's packets are lost, and the network drops ARP without a sender. The address stays."""
     _serving_on(c, "server1")
@@ -162,6 +148,36 @@ def test_odd_addresses_are_taken_over(c):
         c.lab.host(["ip", "address", "del", "10.77.0.101/24", "dev", BRIDGE])
     c.wait_online(40)
     c.duet("server4", "resource delete labelled looped former --yes")
+
+
+def test_a_running_address_is_announced_again(c):
+    """A neighbour that has learnt another hardware address is corrected within arp_refresh."""
+    _serving_on(c, "server1")
+    c.duet("server1", "resource update VIP arp_refresh=2 arp_count=1 --wait=30")
+
+    def learnt():
+        return c.lab.host(["ip", "neighbour", "show", VIP]).stdout
+    for _ in range(4):  # the first ones could be repetitions of the start's announcement
+        c.lab.host(["ip", "neighbour", "replace", VIP, "lladdr", "02:00:00:00:00:99", "dev", BRIDGE, "nud", "stale"])
+        c.wait(lambda: "02:00:00:00:00:99" not in learnt(), 3, "an announcement", 0.2)
+    refused = c.duet("server1", "resource update VIP duplicate_check=false", check=False)
+    expect(refused.returncode != 0 and "arp_refresh has no effect" in refused.stderr, refused.stderr)
+    c.duet("server1", "resource update VIP arp_refresh= arp_count= --wait=30")
+
+
+def test_a_frozen_node_is_taken_over(c):
+    """Its kernel answers for the address, and its duet-admind does not. The pause leaves a lasting warning, so no
+    test that needs a healthy pair may follow."""
+    _serving_on(c, "server1")
+    with Watch(c) as watch:
+        c.server1.freeze()
+        c.wait(lambda: _holds(c, "server4"), 20, "the takeover")
+        watch.wait_served(10)
+        figure("takeover from a frozen node", watch.stop(1).gap(), 4.5)
+    expect("is in use by" in c.sh("server4", "journalctl -u duetd -o cat"), "the frozen node has not answered")
+    c.server1.thaw()
+    c.wait(lambda: not _holds(c, "server1"), 30, "the old copy is gone")
+    expect(not c.failed_actions("server4"), c.text_status("server4"))
 
 
 def _add_outside_network(c):
