@@ -60,6 +60,16 @@ class Judges(JudgeTest):
                         {"stateless": False}):
             self.assertTrue(twice(**outside), outside)
 
+    def test_a_cut_excuses_a_second_stateless_copy_only_without_a_fence_daemon(self):
+        def twice(what=observer.VIP, back=35, end=30, stateless=True):
+            steps = [Applied("kill-virtd", "server4", 0, back), Applied("cut", "server1", 1, 20)]
+            return bool(list(judges.never_twice(Record(steps=steps, stateless=stateless,
+                                                       doubles={what: [Span(5, end)]}))))
+        self.assertFalse(twice())
+        for outside in ({"what": observer.DATABASE_ADDRESS}, {"what": "the primary"}, {"back": 4}, {"end": 36},
+                        {"stateless": False}):
+            self.assertTrue(twice(**outside), outside)
+
     def test_a_stateless_group_does_not_wait_for_the_fence_host(self):
         steps = [Applied("kill-virtd", "server4", 0, 40), Applied("power-cut", "server1", 1, 25)]
         for end, stateless, late in ((12, True, False), (14, True, True), (14, False, False)):

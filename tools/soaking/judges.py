@@ -46,9 +46,13 @@ def _without(span: Span, excused: Iterable[Span]) -> float:
 
 def never_twice(record: Record) -> Iterator[str]:
     """No address, haproxy or primary is on both nodes, except for a copy that the soak itself started. A stateless
-    group may be, while a node's cable is pulled: then nobody answers for its address."""
+    group may be, while a node's cable is pulled: then nobody answers for its address. It may also be during a cut while
+    the fence daemon is down, because the peer then looks like a frozen node that cannot be fenced."""
     planted = [step for step in record.steps if step.kind == "second-copy"]
     unplugged = [step for step in record.steps if record.stateless and step.kind in _UNPLUGS]
+    unplugged += [cut for cut in record.steps for down in record.steps
+                  if record.stateless and (cut.kind, down.kind) == ("cut", "kill-virtd")
+                  and down.begin <= cut.begin and cut.end <= down.end]
     for what, spans in record.doubles.items():
         for begin, end in spans:
             if what in _OF_THE_GROUP and any(step.begin <= begin <= step.end and end <= step.end + SURPLUS_AFTER_PLUG
