@@ -62,6 +62,9 @@ void AddressSurvey::watch(const WatchResource& request) {
   running_.emplace(request.resource, address->to_string());
   const Duration refresh =
       1s * parse_ocf_number(parameters["arp_refresh"], arp_refresh_max_s).value_or(usual_arp_refresh_s);
+  std::erase_if(refreshes_, [&](const auto& item) {
+    return item.first == address->to_string() && item.second.interval != refresh;
+  });
   if (refresh > 0s) refreshes_.try_emplace(address->to_string(), refresh, boot_now() + refresh);
   if (refresh > 0s && refresh < survey_interval) next_question_.arm_in(refresh);
   next_report_.arm_in(survey_report_delay);

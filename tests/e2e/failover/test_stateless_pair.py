@@ -157,9 +157,11 @@ def test_a_running_address_is_announced_again(c):
 
     def learnt():
         return c.lab.host(["ip", "neighbour", "show", VIP]).stdout
-    for _ in range(4):  # the first ones could be repetitions of the start's announcement
+    began = time.monotonic()
+    for _ in range(8):  # more than the start's announcements and the default interval could give in that time
         c.lab.host(["ip", "neighbour", "replace", VIP, "lladdr", "02:00:00:00:00:99", "dev", BRIDGE, "nud", "stale"])
         c.wait(lambda: "02:00:00:00:00:99" not in learnt(), 3, "an announcement", 0.2)
+        expect(time.monotonic() < began + 60, "the announcements are as rare as by default")
     refused = c.duet("server1", "resource update VIP duplicate_check=false", check=False)
     expect(refused.returncode != 0 and "arp_refresh has no effect" in refused.stderr, refused.stderr)
     c.duet("server1", "resource update VIP arp_refresh= arp_count= --wait=30")
