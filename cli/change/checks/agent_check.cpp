@@ -109,8 +109,9 @@ std::string parameter_hint(const ParameterCheck& check, const std::string& name,
 /// E03
 std::unexpected<Failure> unknown_parameter(const ParameterCheck& check, const std::string& name,
                                            const std::string& value) {
-  const std::string describe = formatted("duet {} describe {}", check.fence ? "stonith" : "resource",
-                                         check.agent.substr(check.agent.rfind(':') + 1));
+  const std::string describe =
+      check.fence ? formatted("duet stonith describe {}", check.agent.substr(check.agent.rfind(':') + 1))
+                  : formatted("duet resource describe {}", check.agent);
   const std::string guess = parameter_hint(check, name, value);
   std::string fix = formatted("all {}: {}", check.metadata.parameters.size(), describe);
   if (check.metadata.parameters.empty()) fix = formatted("{} has no parameters", check.agent);

@@ -266,8 +266,7 @@ Outcome<Exit> init(Shell& shell, const Invocation& call) {
   if (forming.empty() && plan->steps.empty()) shell.note("unchanged\n");
   for (const std::string& note : plan->notes) shell.note(note + "\n");
   if (lacks_fence_device(shell)) {
-    shell.warn(call.has("stateless") ? "without a fence device only stateless services start"
-                                     : "without a fence device no resource starts",
+    shell.warn("without a fence device only stateless services start",
                "for virtual machines, run init again with --fence-map; see: duet help fencing");
     return Exit::ok;
   }
