@@ -152,7 +152,7 @@ MachineService::MachineService(Loop& loop, const Settings& settings, Service& ex
                 .check_conf = [this](ClusterControl::Done done) { on_disk<void>(check_own_conf, std::move(done)); },
                 .lift_gate =
                     [&settings, &executor](const ClusterControl::Done& done) {
-                      settings.is_service ? executor.gate().lift(done) : done({});
+                      settings.is_service ? executor.give_up_resources(done) : done({});
                     },
                 .remove_drop_ins =
                     [&settings] {

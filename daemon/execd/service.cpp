@@ -347,4 +347,11 @@ void Service::take(const DeriveNoticeKey& order) {
   if (!taken) reply(RunEnded{order.run, refusal({Errc::busy, "earlier requests are still waiting for the disk"}), {}});
 }
 
+void Service::give_up_resources(const std::function<void(const Result<void>&)>& done) {
+  gate_->lift([this, done](const Result<void>& lifted) {
+    if (lifted) last_starts_.forget_all();
+    done(lifted);
+  });
+}
+
 }  // namespace duet::execd

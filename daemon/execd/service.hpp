@@ -45,8 +45,9 @@ class Service {
   [[nodiscard]] const Watches& watches() const { return *watches_; }
   [[nodiscard]] const SbdWatch& sbd() const { return *sbd_; }
   [[nodiscard]] ReadinessWatch& readiness() { return *readiness_; }
-  [[nodiscard]] UnitGate& gate() { return *gate_; }
   [[nodiscard]] Tickler& tickler() { return tickler_; }
+  /// Duet is no longer in charge: systemd gets the units back, and what runs no longer counts as started by Duet.
+  void give_up_resources(const std::function<void(const Result<void>&)>& done);
 
  private:
   Service(Loop& loop, const Settings& settings, std::unique_ptr<Places> places, BootId boot);

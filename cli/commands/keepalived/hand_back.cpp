@@ -75,11 +75,13 @@ Objections check_known_to_keepalived(const ClusterConfig& config, const keepaliv
 
 Outcome<void> check_hand_back(Shell& shell, const Invocation& call, const KeepalivedPair& pair,
                               const ClusterConfig& config) {
+  const bool is_replaced = std::ranges::any_of(pair, &KeepalivedNode::is_under_way);
   for (const KeepalivedNode& node : pair) {
-    if (!node.installed || (node.stage == KeepalivedStage::untouched && !node.running)) {
+    if (!node.installed || (!node.running && (!is_replaced || node.stage == KeepalivedStage::untouched))) {
       return failure({.what = formatted("there is no keepalived to hand back to on {}", node.name),
-                      .why = node.installed ? "duet has not replaced one there" : "it is not installed",
-                      .fix = "this works only after 'duet cluster take-over', while keepalived is installed"});
+                      .why = node.installed ? "it is stopped, and no take-over has stopped it" : "it is not installed",
+                      .fix = "to go back by hand: duet cluster destroy --all; then, on both nodes: "
+                             "systemctl enable --now keepalived"});
     }
     const auto conf = DUET_TRY(node.conf());
     if (!is_held(config)) DUET_TRY(judge(shell, call, check_known_to_keepalived(config, conf)));

@@ -21,6 +21,7 @@
 #include "core/base/format.hpp"
 #include "core/doctor/doctor.hpp"
 #include "core/keepalived/permits.hpp"
+#include "core/model/options/option_names.hpp"
 #include "core/model/state/script_state.hpp"
 
 namespace duet::cli {
@@ -165,8 +166,10 @@ class KeepalivedTakeover {
                     .fix = "add keepalived's addresses by hand, with: duet import FILE"});
   }
 
-  /// The resources of an earlier take-over are replaced. Fence devices, alerts and properties stay.
+  /// The resources of an earlier take-over are replaced, and a standby ends, because keepalived knows none. Fence
+  /// devices, alerts and properties stay.
   Outcome<ClusterConfig> imported_config(ClusterConfig base) {
+    for (Node& node : base.nodes) node.attributes.erase(standby_name);
     base.primitives.clear();
     base.groups.clear();
     base.clones.clear();

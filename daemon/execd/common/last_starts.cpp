@@ -111,6 +111,10 @@ void LastStarts::forget(const ObjectId& resource) {
   if (starts_.erase(resource) != 0) unlink(file(resource).c_str());
 }
 
+void LastStarts::forget_all() {
+  while (!starts_.empty()) forget(ObjectId{starts_.begin()->first});
+}
+
 const LastStarts::Start* LastStarts::find(const ObjectId& resource) const {
   const auto found = starts_.find(resource);
   return found == starts_.end() ? nullptr : &found->second;

@@ -41,6 +41,7 @@ class LastStarts {
   void shut_gate(const ObjectId& resource) const;
   /// It is stopped, or not ours any more.
   void forget(const ObjectId& resource);
+  void forget_all();
   /// Null: none since it was stopped.
   [[nodiscard]] const Start* find(const ObjectId& resource) const;
   /// Everything is stopped.

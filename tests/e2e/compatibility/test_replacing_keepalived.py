@@ -123,7 +123,8 @@ def test_two_masters(c):
 
 def test_hand_back_after_changes(c):
     """A gateway is taken over beside a backup in FAULT. Once Duet has moved it, it stays there under nopreempt, and
-    keepalived can remove Duet's route. A resource that keepalived lacks is refused. A stopped cluster can go back."""
+    keepalived can remove Duet's route. A resource that keepalived lacks is refused. Changes made in Duet do not hinder
+    the next take-over. A stopped cluster can go back. After a switch by hand, there is nothing to hand back to."""
     pair = Pair(c, lambda first: gateway_conf(first).replace("advert_int 1", "nopreempt"), outside=True).up()
     c.sh("server4", "systemctl stop haproxy")
     c.wait(lambda: set(pair.states("server4").values()) == {"FAULT"}, 20, "the backup is in FAULT", 0.3)
@@ -138,6 +139,11 @@ def test_hand_back_after_changes(c):
     refused = _hand_back(c, check=False)
     expect(refused.returncode != 0 and "nothing for the resource extra" in refused.stderr, refused.stderr)
     c.duet("server1", "resource delete extra --yes")
+    address = next(line.split()[1] for line in c.text_status("server1").splitlines() if "IPaddr2" in line)
+    c.duet("server1", f"resource update {address} arp_count=3 --wait=30")
+    c.duet("server1", "node standby server1 --wait")
+    _wait_holder(pair, "server4")
+    c.wait(lambda: set(pair.states("server1").values()) != {"MASTER"}, 20, "the calls of the scripts", 0.3)
     with _unnoticed(pair):
         _hand_back(c)
     c.sh("server4", "systemctl restart keepalived")
@@ -149,6 +155,13 @@ def test_hand_back_after_changes(c):
     _hand_back(c)
     _wait_holder(pair, "server1")
     _expect_in_charge(pair, "keepalived")
+
+    c.duet("server1", "init web server4 --stateless")
+    for name in ("server4", "server1"):
+        c.sh(name, "systemctl disable --now keepalived")
+    refused = _hand_back(c, check=False)
+    expect(refused.returncode != 0 and "no take-over has stopped it" in refused.stderr, refused.stderr)
+    expect(pair.units("duetd") == {"active enabled"}, f"duetd: {pair.units('duetd')}")
 
 
 def test_failed_and_interrupted(c):
