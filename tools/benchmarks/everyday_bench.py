@@ -110,6 +110,8 @@ def _repair(bench: Bench, journal: Journal) -> None:
                 node.sh("systemctl kill --signal=CONT haproxy", check=False)
                 if bench.pair.tool != "duet":
                     node.sh("systemctl start haproxy keepalived")
+                else:
+                    node.sh("corosync-cmapctl -C all")  # a freeze that no fencing ends leaves a warning for minutes
             if bench.pair.tool == "duet":
                 bench.lab.node("server1").sh("duet node unstandby --all && duet status | grep -F 'Online: [ server1 "
                                              "server4 ]' && duet resource cleanup")
