@@ -50,7 +50,7 @@ enum class RebootStep : std::uint8_t {
   leave,   ///< stops the cluster on this node
   reboot,  ///< refused while duetd runs
 };
-/// Each step is refused by any other boot, and unless the cluster starts at boot.
+/// Each step is refused by any other boot, and if nothing would start the cluster after the reboot.
 struct RebootMachine {
   RebootStep step{};
   BootId boot;

@@ -12,6 +12,7 @@
 #include "core/message/request_traits.hpp"
 #include "core/model/state/sbd_report.hpp"
 #include "core/setup/corosync_format.hpp"
+#include "daemon/execd/common/boot.hpp"
 #include "daemon/execd/machine/keepalived_control.hpp"
 #include "daemon/execd/machine/machine_reboot.hpp"
 #include "daemon/execd/machine/own_report.hpp"
@@ -120,6 +121,11 @@ Result<std::unique_ptr<MachineService>> MachineService::create(Loop& loop, const
     log::write(log::Level::error, "cannot complete an interrupted file change: " + in_words(finished.error()));
   }
   DUET_TRY(service->listen());
+  // Last, because from here on the disk's thread uses the object.
+  if (const auto boot = read_boot_id(); boot && settings.is_service) {
+    service->rejoin_.emplace(service->units_, service->control_,
+                             std::bind_front(&MachineService::on_disk<BootId>, service.get()), *boot);
+  }
   return service;
 }
 
@@ -301,7 +307,7 @@ void MachineService::take(const Order& order, ClientList& body) {
 }
 
 void MachineService::take(const Order& order, RebootMachine& body) {
-  take_reboot_step(loop_, body, settings_, units_, control_,
+  take_reboot_step(loop_, body, settings_, units_, control_, rejoin_,
                    [this, order](const Result<void>& result) { answer(order, result); });
 }
 

@@ -15,6 +15,7 @@
 #include "daemon/execd/machine/corosync_keeper.hpp"
 #include "daemon/execd/machine/drill_faults.hpp"
 #include "daemon/execd/machine/password_check.hpp"
+#include "daemon/execd/machine/rejoin.hpp"
 #include "daemon/execd/rollout/rollouts.hpp"
 #include "daemon/execd/sbd/sbd_watch.hpp"
 #include "daemon/execd/service.hpp"
@@ -89,6 +90,7 @@ class MachineService {
   ClusterControl control_;
   DrillFaults drills_;
   std::optional<CorosyncKeeper> corosync_;
+  std::optional<Rejoin> rejoin_;
   PasswordCheck passwords_;
   std::optional<uid_t> client_user_;
   std::unique_ptr<ipc::Server> server_;

@@ -31,8 +31,9 @@ examples, add *--help* to a command.
 	Take a node out of maintenance.
 
 *duet node reboot* _NODE_ | --all [--expires-after=_TIME_] [--force] | --status | --cancel
-	Move the services, reboot the node and wait for Health OK; with *--all*, both nodes in turn. It needs Health OK and a
-	cluster that starts at boot, and respects the blocking locks of logind. *--force* accepts that a service with no
+	Move the services, reboot the node and wait for Health OK; with *--all*, both nodes in turn. It needs Health OK, and
+	respects the blocking locks of logind. The node rejoins once, even if the cluster does not start at boot there.
+	*--force* accepts that a service with no
 	other node stops meanwhile. The job goes on without this command, and ends at the first doubt. See
 	/usr/share/doc/duet/planned-work.md.
 

@@ -215,6 +215,7 @@ _/run/duet/sbd-relied-on_
 
 _/var/lib/duet-execd_
 	The record of a change to these files that is in progress, and the saved state of a destroyed cluster.
+	The file _rejoin_ has the next boot start the cluster once, after *duet node reboot*.
 	The directory _replaced_ has the last five versions of each file that a roll-out has replaced.
 
 _/usr/libexec/duet/duet-checkpw_, _/usr/lib/pam.d/duet_

@@ -24,7 +24,7 @@ def files(listed: bool = True):
         **{f"{IN_NODE}/{name}": (os.path.join(FOLDER, name), 0o755)
            for name in ("cluster.sh", "clone.sh", "uplink.sh")},
         **{f"{DATABASE_IN_NODE}/{name}": (os.path.join(DATABASE_FOLDER, name), 0o755)
-           for name in ("prepare.sh", "copy.sh", "cluster.sh")},
+           for name in ("prepare.sh", "copy.sh", "recover.sh", "cluster.sh")},
         **{f"{DISK_IN_NODE}/{name}": (os.path.join(DISK_FOLDER, name), 0o755) for name in ("prepare.sh", "cluster.sh")},
     }
 

@@ -58,7 +58,7 @@ constexpr std::array node_table{
                     "node reboot --status | after your connection was lost",
         .exits =
             "0 done   1 refused or stopped   75 another job or a lock   105 no job   112 result unknown   124 expired",
-        .see = "duet node standby, duet cluster enable",
+        .see = "duet node standby, duet status",
         .json = true,
         .max_args = 1,
         .run = node_reboot},

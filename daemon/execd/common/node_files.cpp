@@ -109,6 +109,20 @@ Result<void> NodeFiles::finish() const {
   return {};
 }
 
+Result<BootId> NodeFiles::rejoin_note() const {
+  constexpr std::size_t longest = 128;
+  const auto text = DurableDirectory::open(lib_, own_directory).and_then([](const DurableDirectory& own_files) {
+    return own_files.read("rejoin", longest);
+  });
+  if (!text && !is_missing(text.error())) return std::unexpected{text.error()};
+  return BootId{text.value_or("")};
+}
+
+Result<void> NodeFiles::set_rejoin_note(const BootId& boot) const {
+  const auto own_files = DUET_TRY(own());
+  return boot == BootId{} ? own_files.remove("rejoin") : own_files.write("rejoin", boot.get(), 0600);
+}
+
 Result<void> NodeFiles::remove_staged() const {
   return for_each_place(etc_, [](const DurableDirectory& directory, const KeptFile& place) {
     return directory.remove(staged_name(place));

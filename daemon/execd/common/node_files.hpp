@@ -46,6 +46,11 @@ class NodeFiles {
   /// Only the part of destroy() that concerns the state of duetd.
   [[nodiscard]] Result<void> retire_state() const;
 
+  /// The boot that has asked its successor to rejoin the cluster; empty if none has. See Rejoin.
+  [[nodiscard]] Result<BootId> rejoin_note() const;
+  /// An empty `boot` removes the note.
+  [[nodiscard]] Result<void> set_rejoin_note(const BootId& boot) const;
+
  private:
   [[nodiscard]] Result<DurableDirectory> own() const;
   [[nodiscard]] Result<void> finish_switch(const DurableDirectory& own) const;

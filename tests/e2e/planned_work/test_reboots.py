@@ -60,11 +60,12 @@ test_twenty_rounds.long = True
 
 
 def test_refusals(c):
-    """Nothing happens without a start at boot, or with a fault that the other node has had for only a moment."""
+    """Nothing happens if a node would not rejoin, or with a fault that the other node has had for only a moment."""
     _ready(c)
     before = c.boots(), c.unit_start("server1", "duetd"), c.unit_start("server4", "duetd")
     for node, harm, repair, words in (
-            ("server1", "duet cluster disable", "duet cluster enable", "does not start at boot"),
+            ("server1", "systemctl disable duetd; rm /etc/systemd/system/multi-user.target.wants/duet-execd.service",
+             "systemctl enable duetd duet-execd", "duet-execd does not start at boot"),
             ("server4", "systemctl mask haproxy", "systemctl unmask haproxy", "masked")):
         c.sh(node, harm)
         done = c.duet("server1", "node reboot --all", check=False)
@@ -72,6 +73,35 @@ def test_refusals(c):
         expect(done.returncode == 1 and words in done.stderr, str(done))
     expect("server4, then server1" in c.duet("server4", "node reboot --all --dry-run").stdout, "no preview")
     expect((c.boots(), c.unit_start("server1", "duetd"), c.unit_start("server4", "duetd")) == before, "a node left")
+
+
+def _stays_out_after_a_power_cut(c, name):
+    """The peer's fencing switches the node on again."""
+    before = c.boots()
+    c.nodes[name].crash()
+    _wait_rebooted(c, before, [name])
+    c.nodes[name].wait_booted()
+    time.sleep(3)  # long enough for duet-execd to start the cluster wrongly
+    states = c.sh(name, "systemctl is-active duet-execd corosync duetd", check=False).split()
+    expect(states == ["active", "inactive", "inactive"], f"{name} has started the cluster after a power cut: {states}")
+    c.duet(name, "cluster start")
+    c.wait_settled(60)
+
+
+def test_a_node_without_a_start_at_boot_rejoins_once(c):
+    """It rejoins after the planned reboot. It stays out after a later power cut, also if the reboot had failed."""
+    _ready(c)
+    c.duet("server4", "cluster disable")
+    try:
+        c.duet("server1", "node reboot server4", timeout=180)
+        _stays_out_after_a_power_cut(c, "server4")
+        c.sh("server4", "systemctl mask --runtime reboot.target")
+        c.refused("node reboot server4", "server4 is not rebooted, and has left the cluster")
+        c.sh("server4", "test -e /var/lib/duet-execd/rejoin && systemctl start duetd")
+        c.wait_settled(60)
+        _stays_out_after_a_power_cut(c, "server4")
+    finally:
+        c.sh("server4", "systemctl enable duetd", check=False)
 
 
 def test_a_start_that_fails_on_the_peer(c):

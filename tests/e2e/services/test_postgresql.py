@@ -81,6 +81,54 @@ def test_pulled_cable(c):
     expect("nothing was changed" in again.stderr, f"copy.sh on the primary: {again.stderr}")
 
 
+def test_power_cut_after_patch_day(c):
+    """Both nodes rejoin after their reboots. A primary that loses power afterwards stays out, and is fenced once."""
+    database = _database(c)
+    c.pair()
+    database.sql(c.server1, "insert into rows values (1)")
+    before = c.boots()
+    c.wait_settled(60)
+    c.sh("server1", "systemd-run duet node reboot --all")  # in the background, because its node reboots
+    c.wait(lambda: all(boot not in (None, before[name]) for name, boot in c.boots().items()), 180, "both reboots", 0.5)
+    told = c.duet("server4", "node reboot --status", timeout=180).stdout
+    expect(told.count("rebooted; Health OK") == 2 and not any(c.fencings().values()), f"{told} {c.fencings()}")
+    _serves(c, "server4")
+    database.wait_for_standby(c.server1)
+
+    patched = c.boots()["server4"]
+    c.server4.crash()
+    _serves(c, "server1")
+    c.wait(lambda: c.boots()["server4"] not in (None, patched), 60, "the fencing switches server4 on", 0.5)
+    c.server4.wait_booted()
+    fencings = c.fencings()
+    time.sleep(5)  # long enough for the old primary to rejoin wrongly
+    expect(c.sh("server4", "systemctl is-active duetd", check=False).strip() == "inactive", "server4 has rejoined")
+    database.copy_to(c.server4)
+    c.duet("server4", "cluster start")
+    database.wait_for_standby(c.server4)
+    expect(c.fencings() == fencings and promoted(c, "db-clone") == ["server1"], c.text_status("server1"))
+    expect(database.sql(c.server4, "select id from rows") == "1", "the row is lost")
+
+
+def test_power_cut_of_both_nodes(c):
+    """Nothing starts by itself. The example's two commands bring the primary back with its rows, without a fencing."""
+    database = _database(c)
+    c.pair()
+    database.sql(c.server1, "insert into rows values (1)")
+    for node in (c.server4, c.server1):
+        node.cut_power()
+    for node in c.nodes.values():
+        node.destroy()
+        node.start()
+    for node in c.nodes.values():
+        node.wait_booted()
+    c.server1.run([f"{example.DATABASE_IN_NODE}/recover.sh"])
+    c.duet("server1", "cluster start --all")
+    _serves(c, "server1")
+    expect(not any(c.fencings().values()), f"fencings: {c.fencings()}")
+    expect(database.sql(c.server1, "select id from rows") == "1", "the row is lost")
+
+
 def _block_ping(c, node, blocked):
     rules = "table inet uplink { chain out { type filter hook output priority 0; icmp type echo-request drop; }; }"
     c.nodes[node].run(["nft", rules if blocked else "delete table inet uplink"])
@@ -111,5 +159,9 @@ test_switchover_killed_postmaster_and_power_cut.alone = True  # beside other lab
 test_switchover_killed_postmaster_and_power_cut.recipe = "database"
 test_pulled_cable.fresh = True
 test_pulled_cable.recipe = "database"
+test_power_cut_after_patch_day.fresh = True
+test_power_cut_after_patch_day.recipe = "database"
+test_power_cut_of_both_nodes.fresh = True
+test_power_cut_of_both_nodes.recipe = "database"
 test_uplink_rule.fresh = True
 test_uplink_rule.recipe = "database"
