@@ -78,9 +78,11 @@ Outcome apply(ClusterConfig& config, const AddLocationRule& request) {
   const LocationRule& asked = request.rule;
   if (!can_be_located(config, asked.resource)) return not_found(config, "resource", asked.resource);
   if (auto error = check_id(config, config.rules, asked)) return error;
-  for (LocationRule item : config.rules) {
-    item.id = asked.id;
-    if (item == asked) return unchanged();
+  for (const LocationRule& item : config.rules) {
+    if (item.resource != asked.resource) continue;
+    LocationRule renamed = asked;
+    renamed.id = item.id;
+    if (renamed == item) return unchanged();
   }
   config.rules.push_back(asked);
   return std::nullopt;

@@ -65,10 +65,31 @@ std::vector<Claim> claims_of(AgentCatalog& agents, const Primitive& primitive, c
   return claims;
 }
 
-/// Works out the claims of each resource once: 1,000 new resources make a million pairs.
+/// Works out the claims of each resource once, and finds resources by them: 1,000 new ones make a million pairs.
 class ClaimBook {
  public:
-  explicit ClaimBook(AgentCatalog& agents) : agents_{agents} {}
+  ClaimBook(AgentCatalog& agents, const std::vector<Primitive>& all) : agents_{agents}, all_{all} {}
+
+  /// The other resources that have a claim of `one`, in their order.
+  std::set<const Primitive*> sharers(const Primitive& one) {
+    if (by_agent_.empty()) {
+      for (const Primitive& each : all_) {
+        by_agent_[each.agent].push_back(&each);
+        enter(each, false);
+      }
+    }
+    const bool with_metadata = one.agent.standard == "ocf" && by_agent_[one.agent].size() > 1;
+    if (with_metadata && entered_.insert(one.agent).second) {
+      for (const Primitive* each : by_agent_[one.agent]) enter(*each, true);
+    }
+    std::set<const Primitive*> found;
+    for (const Claim& claim : claims(one, with_metadata)) {
+      found.insert_range(holders_[{claim.key, false}]);
+      if (!claim.by_default) found.insert_range(holders_[{claim.key, true}]);
+    }
+    found.erase(&one);
+    return found;
+  }
 
   /// Describes the claims that both resources have.
   std::vector<std::string> shared(const Primitive& one, const Primitive& other) {
@@ -83,6 +104,10 @@ class ClaimBook {
   }
 
  private:
+  void enter(const Primitive& primitive, bool with_metadata) {
+    for (const Claim& claim : claims(primitive, with_metadata))
+      holders_[{claim.key, claim.by_default}].push_back(&primitive);
+  }
   const std::vector<Claim>& claims(const Primitive& primitive, bool with_metadata) {
     const auto [known, is_new] = claims_.try_emplace({&primitive, with_metadata});
     if (is_new) known->second = claims_of(agents_, primitive, with_metadata ? &metadata(primitive.agent) : nullptr);
@@ -96,6 +121,10 @@ class ClaimBook {
   }
 
   AgentCatalog& agents_;
+  const std::vector<Primitive>& all_;
+  std::map<AgentRef, std::vector<const Primitive*>> by_agent_;
+  std::set<AgentRef> entered_;  ///< whose unique parameters are in `holders_`
+  std::map<std::pair<std::string, bool>, std::vector<const Primitive*>> holders_;  ///< by key and by_default
   std::map<AgentRef, AgentMetadata> metadata_;
   std::map<std::pair<const Primitive*, bool>, std::vector<Claim>> claims_;
 };
@@ -103,7 +132,7 @@ class ClaimBook {
 }  // namespace
 
 Objections check_duplicates(AgentCatalog& agents, const ClusterConfig& before, const ClusterConfig& after) {
-  ClaimBook book{agents};
+  ClaimBook book{agents, after.primitives};
   Objections found;
   std::set<ObjectId> told;  // as the second of a pair
   for (const Primitive& changed : after.primitives) {
@@ -119,8 +148,8 @@ Objections check_duplicates(AgentCatalog& agents, const ClusterConfig& before, c
     }
     if (was != nullptr && was->agent == changed.agent && was->parameters == changed.parameters) continue;
     if (told.contains(changed.id)) continue;
-    for (const Primitive& other : after.primitives) {
-      if (&other == &changed) continue;
+    for (const Primitive* sharer : book.sharers(changed)) {
+      const Primitive& other = *sharer;
       std::vector<std::string> shared = book.shared(changed, other);
       if (shared.empty()) continue;
       if (const Primitive* other_was = before.primitive(other.id); was != nullptr && other_was != nullptr) {

@@ -46,6 +46,7 @@ Objections check_agent_on(const std::vector<doctor::Machine>& machines, const Cl
   for (const doctor::Machine& machine : machines) {
     names.push_back(machine.name);
     for (const AgentFact& fact : machine.facts->examined->agents) {
+      if (fact.agent != wanted.agent.text()) continue;
       if (!fact.refusal.empty()) {
         found.flaw(Check::agent, cannot_run(wanted, machine.name, fact.refusal));
       } else if (!fact.installed) {  // the resource may be meant for one node, or the package may follow
@@ -121,7 +122,9 @@ Objections check_service_on(const std::vector<doctor::Machine>& machines, const 
   Objections found;
   for (const doctor::Machine& machine : machines) {
     for (const UnitFact& unit : machine.facts->examined->units) {
-      if (unit.complaint.empty() || lacks_floating_address(unit.complaint, config)) continue;
+      if (unit.complaint.empty() || unit.name != doctor::unit_of(wanted) ||
+          lacks_floating_address(unit.complaint, config))
+        continue;
       const std::string what = formatted(" would not start on {}: {}", machine.name, escape_line(unit.complaint, 300));
       if (unit.name != "haproxy.service") {
         found.warn(Check::service, unit.name + what,
@@ -137,6 +140,13 @@ Objections check_service_on(const std::vector<doctor::Machine>& machines, const 
     }
   }
   return found;
+}
+
+/// What is new, and not skipped.
+Novelty to_examine(const Invocation& call, const Primitive& wanted, Novelty novelty) {
+  return {.agent = novelty.agent && !is_skipped(call, Check::agent),
+          .service = novelty.service && !is_skipped(call, Check::service) && unit_name(doctor::unit_of(wanted)),
+          .address = novelty.address && !is_skipped(call, Check::address) && doctor::floating_address(wanted)};
 }
 
 void warn_of_late(Objections& found, const std::string& subject, const std::vector<std::string>& late) {
@@ -168,29 +178,40 @@ NodeAnswers examine_nodes(Shell& shell, const ClusterView& view, ExamineMachine 
   return answers;
 }
 
-Outcome<void> review_on_machines(Shell& shell, const Invocation& call, const ClusterView& view,
-                                 const ClusterConfig& config, const Primitive& wanted, Novelty novelty) {
+void add_question(const Invocation& call, const Primitive& wanted, Novelty novelty, ExamineMachine& question) {
+  const auto [agent, service, address] = to_examine(call, wanted, novelty);
   const std::string unit = doctor::unit_of(wanted);
-  const bool agent = novelty.agent && !is_skipped(call, Check::agent);
-  const bool service = novelty.service && !is_skipped(call, Check::service) && unit_name(unit);
-  const auto address =
-      novelty.address && !is_skipped(call, Check::address) ? doctor::floating_address(wanted) : std::nullopt;
+  if (agent) question.agents.push_back(wanted.agent.text());
+  if ((service || (agent && unit_name(unit))) && !std::ranges::contains(question.units, unit))
+    question.units.push_back(unit);
+  if (address) question.vacant.push_back(doctor::floating_address(wanted)->to_string());
+}
+
+NodeAnswers examine_resources(Shell& shell, const ClusterView& view, ExamineMachine question) {
+  if (shell.is_file() || (question.agents.empty() && question.units.empty() && question.vacant.empty())) return {};
+  const Duration limit = patience + std::max<std::ptrdiff_t>(std::ssize(question.units) - 1, 0) * 1s;
+  return examine_nodes(shell, view, std::move(question), limit);
+}
+
+Outcome<void> review_on_machines(Shell& shell, const Invocation& call, const ClusterView& view,
+                                 const ClusterConfig& config, const Primitive& wanted, Novelty novelty,
+                                 const NodeAnswers* known) {
+  const auto [agent, service, address] = to_examine(call, wanted, novelty);
   if (shell.is_file() || (!agent && !service && !address)) return {};
   Objections found = agent ? check_own_agent(shell, view, wanted) : Objections{};
-  ExamineMachine question;
-  if (agent) question.agents.push_back(wanted.agent.text());
-  if (service || (agent && unit_name(unit))) question.units.push_back(unit);
   if (address) {
-    question.vacant.push_back(address->to_string());
     ClusterConfig alone;  // before E21 and E22, which advise the option that overrides this check too
     alone.primitives.push_back(wanted);
     found.add(check_foundations(shell, view.effective, alone));
   }
   DUET_TRY(judge(shell, call, found));
-  const auto [machines, late] = examine_nodes(shell, view, std::move(question), patience);
+  ExamineMachine question;
+  if (known == nullptr) add_question(call, wanted, novelty, question);
+  const NodeAnswers asked = examine_resources(shell, view, std::move(question));
+  const auto& [machines, late] = known != nullptr ? *known : asked;
   found = agent ? check_agent_on(machines, config, wanted) : Objections{};
   if (service) found.add(check_service_on(machines, config, wanted));
-  if (address) found.add(check_address_on(machines, wanted, *address));
+  if (address) found.add(check_address_on(machines, wanted, *doctor::floating_address(wanted)));
   warn_of_late(found, wanted.id, late);
   return judge(shell, call, found);
 }

@@ -22,6 +22,8 @@ namespace duet::cli {
 namespace {
 
 constexpr Duration check_progress_interval = 2s;
+/// A question costs more than a unit in it. A larger one would only delay the first error and the progress.
+constexpr std::size_t resources_per_question = 25;
 
 /// Adds the object's id, because one change can contain many objects.
 Failure naming_object(const ObjectId& id, Failure text) {
@@ -44,7 +46,21 @@ bool is_stored(const ClusterConfig& config, const FenceDevice& wanted) {
 struct Review {
   std::set<AgentRef> agents;         ///< the nodes are asked about each agent once
   std::vector<Primitive> addresses;  ///< and about all new addresses together, at the end
+  std::vector<std::pair<const Primitive*, Novelty>> unasked;
 };
+
+Outcome<void> review_unasked(Shell& shell, const Invocation& call, const ClusterView& view, const ClusterConfig& asked,
+                             Review& review) {
+  const auto batch = std::exchange(review.unasked, {});
+  ExamineMachine question;
+  for (const auto& [wanted, novelty] : batch) add_question(call, *wanted, novelty, question);
+  const NodeAnswers answers = examine_resources(shell, view, std::move(question));
+  for (const auto& [wanted, novelty] : batch) {
+    if (auto good = review_on_machines(shell, call, view, asked, *wanted, novelty, &answers); !good)
+      return failure(naming_object(wanted->id, good.error()));
+  }
+  return {};
+}
 
 Outcome<void> review_resource(Shell& shell, const Invocation& call, const ClusterView& view, const ClusterConfig& asked,
                               const Primitive& wanted, Review& review) {
@@ -59,7 +75,8 @@ Outcome<void> review_resource(Shell& shell, const Invocation& call, const Cluste
   Novelty novelty = novelty_of(wanted, before, resource_options(asked, wanted).stopped);
   novelty.agent = novelty.agent && review.agents.insert(wanted.agent).second;
   if (std::exchange(novelty.address, false)) review.addresses.push_back(wanted);
-  return review_on_machines(shell, call, view, asked, wanted, novelty);
+  review.unasked.emplace_back(&wanted, novelty);
+  return {};
 }
 
 }  // namespace
@@ -106,7 +123,9 @@ Outcome<void> check_changed_objects(Shell& shell, const Invocation& call, const 
     }
     if (auto good = review_resource(shell, call, view, asked, wanted, review); !good)
       return failure(naming_object(wanted.id, good.error()));
+    if (review.unasked.size() == resources_per_question) DUET_TRY(review_unasked(shell, call, view, asked, review));
   }
+  DUET_TRY(review_unasked(shell, call, view, asked, review));
   if (auto good = review_addresses(shell, call, view, std::move(review.addresses)); !good)
     return failure(naming_object(good.error().subject, good.error()));
   DUET_TRY(judge(shell, call, check_sbd_change(shell, call, view, asked)));

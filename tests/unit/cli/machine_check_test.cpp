@@ -93,6 +93,21 @@ TEST_CASE("machines: one question covers all new addresses of a file", "[cli]") 
   CHECK(machines.daemon.requests.empty());
 }
 
+TEST_CASE("machines: one question covers many new units of a file, and each gets its own answer", "[cli]") {
+  Machines machines;
+  machines.complaint = "broken";
+  machines.agents = {{"ocf:heartbeat:Dummy", false, ""}};
+  std::string text;
+  for (int i = 0; i < 23; ++i) text += formatted("duet resource create n{} systemd:nginx\n", i);
+  const PlanFile file{text + "duet resource create D Dummy\nduet resource create web systemd:haproxy\n"};
+  const auto refused = machines.run("apply -f " + file.path());
+  CHECK_THAT(refused.err, Contains("Error: web: haproxy would not start on server4") && Contains("D cannot run") &&
+                              !Contains("n0 cannot run"));
+  REQUIRE(machines.daemon.admind.requests.size() == 1);
+  CHECK(setup_of<DescribeNodes>(machines.daemon).examine->units ==
+        std::vector<std::string>{"nginx.service", "haproxy.service"});
+}
+
 TEST_CASE("machines: haproxy with a broken configuration is refused", "[cli][messages]") {
   Machines machines;
   machines.complaint = "haproxy.cfg:31: unknown keyword 'blance'";
