@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/format.hpp"
 
@@ -77,6 +78,26 @@ Outcome<std::vector<Operation>> with_default_operations(const std::vector<Operat
     static_cast<void>(add_operation(*operations, monitor));  // fails while a role=Stopped monitor has the interval
   }
   return operations;
+}
+
+std::vector<Operation> own_operations(AgentCatalog& agents, const AgentRef& agent) {
+  if (agent.standard == "stonith") return {default_monitor()};
+  // Whether service:NAME is a unit or an init script depends on the machine.
+  if (agent.standard != "systemd" && agent.standard != "lsb" && agent.provider != "duet") return {};
+  const auto metadata = agents.metadata(agent);
+  return metadata ? with_default_operations({}, *metadata, false).value_or(std::vector<Operation>{})
+                  : std::vector<Operation>{};
+}
+
+std::vector<std::string> drop_idle_operations(std::vector<OperationWords>& typed) {
+  std::vector<std::string> told;
+  std::erase_if(typed, [&](const OperationWords& words) {
+    // Without an id it has not been stored, and is rather a misspelling.
+    if (!words.options.contains("id") || to_operation({words.action, {}})) return false;
+    told.push_back(formatted("nobody runs the action {}, so it is left out", cited(words.action)));
+    return true;
+  });
+  return told;
 }
 
 }  // namespace duet::cli

@@ -8,6 +8,7 @@
 duet_library(cli_change LAYER 10
   SOURCES change.cpp
           declared/declared.cpp declared/former_secrets.cpp declared/generated_ids.cpp declared/others_work.cpp
+          declared/left_constraints.cpp
           checks/agent_check.cpp checks/alert_check.cpp checks/change_review.cpp checks/check_trial.cpp
           checks/device_trial.cpp checks/dlm_check.cpp checks/duplicates.cpp checks/foundations.cpp
           checks/host_groups.cpp checks/machine_check.cpp checks/object_checks.cpp checks/sbd_check.cpp

@@ -31,5 +31,5 @@ duet_library(cli LAYER 11
           cluster/newcomer_files.cpp cluster/rollout_targets.cpp
           keepalived/pair.cpp keepalived/take_over.cpp keepalived/hand_back.cpp
           configuration/backup.cpp configuration/pushed.cpp configuration/command_file.cpp
-          configuration/declared_file.cpp
+          configuration/declared_file.cpp configuration/statements.cpp configuration/verify.cpp
   DEPENDS cli_change listed)

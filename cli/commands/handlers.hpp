@@ -9,7 +9,7 @@ namespace duet::cli {
 using HandlerType = Outcome<Exit>(Shell&, const Invocation&);
 
 // resource_create.cpp
-HandlerType resource_create, resource_update, resource_meta, resource_op_add, resource_op_delete;
+HandlerType resource_create, resource_update, resource_meta, resource_description, resource_op_add, resource_op_delete;
 // clone.cpp
 HandlerType resource_clone, resource_promotable, resource_master, resource_unclone;
 /// Translates the syntax that --future selects, and calls resource_create.
@@ -25,6 +25,8 @@ HandlerType resource_status, resource_config, resource_failcount, resource_list,
     resource_agents, resource_describe, resource_relations;
 // group.cpp
 HandlerType group_add, group_delete, group_list;
+// constraint_rule.cpp
+HandlerType rule_add;
 // constraint.cpp
 HandlerType constraint_delete, location_set, location_add, location_delete, order_add, order_delete, colocation_add,
     colocation_delete;
@@ -69,7 +71,9 @@ HandlerType watch_command;
 // doctor.cpp
 HandlerType doctor_command;
 // explain.cpp
-HandlerType why, why_not, verify;
+HandlerType why, why_not;
+// verify.cpp
+HandlerType verify;
 // config.cpp
 HandlerType config_show, config_adopt, export_config, cluster_cib, cluster_cib_query, config_backup, history,
     show_commit, diff_commits;

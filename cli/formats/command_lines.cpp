@@ -5,10 +5,13 @@
 #include <iconv.h>
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <optional>
+#include <span>
 #include <utility>
 
+#include "cli/formats/size_limits.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
@@ -43,8 +46,15 @@ Outcome<std::string> without_byte_order_mark(std::string_view text) {
   return failure(at_line(line, {.what = "it cannot be read as UTF-16", .fix = save_as_utf8}));
 }
 
+std::unexpected<Failure> beyond_limit(std::string_view whole, std::size_t most, std::string_view parts) {
+  return failure({.code = Exit::data,
+                  .what = formatted("the {} has more than {} {}", whole, most, parts),
+                  .why = "no configuration needs that many",
+                  .fix = "remove what is repeated, or " + size_limits_advice()});
+}
+
 /// A line ends with LF, with CR, or with LF after any number of CR.
-std::vector<std::string_view> physical_lines(std::string_view text) {
+Outcome<std::vector<std::string_view>> physical_lines(std::string_view text) {
   std::vector<std::string_view> lines;
   while (!text.empty()) {
     const std::size_t end = std::min(text.find_first_of("\r\n"), text.size());
@@ -53,7 +63,9 @@ std::vector<std::string_view> physical_lines(std::string_view text) {
     const std::size_t returns = std::min(text.find_first_not_of('\r'), text.size());
     const bool has_newline = text.substr(returns).starts_with('\n');
     text.remove_prefix(has_newline ? returns + 1 : returns);
-    if (!has_newline && returns > 1) lines.resize(lines.size() + returns - 1);
+    const std::size_t count = lines.size() + (!has_newline && returns > 1 ? returns - 1 : 0);
+    if (count > file_lines_max) return beyond_limit("file", file_lines_max, "lines");
+    lines.resize(count);
   }
   return lines;
 }
@@ -98,6 +110,7 @@ class Bracket {
 
 bool begins_command(std::string_view line) {
   line = trimmed_front(line, line_blanks);
+  if (constexpr std::string_view sudo = "sudo "; line.starts_with(sudo)) line.remove_prefix(sudo.size());
   return line.starts_with("duet ") || line.starts_with("pcs ");
 }
 
@@ -112,6 +125,7 @@ class WordSplitter {
     goes_on_ = false;
     for (rest_ = line; !rest_.empty();) {
       DUET_TRY(quote_ == '\'' ? in_single_quotes() : quote_ == '"' ? in_double_quotes() : outside_of_quotes());
+      if (words_.size() > command_words_max) return beyond_limit("command", command_words_max, "words");
     }
     if (goes_on_) return {};
     if (quote_ != 0) {
@@ -231,20 +245,77 @@ class WordSplitter {
   bool goes_on_ = false;
 };
 
+std::string_view program_of(std::string_view word) {
+  return word.contains('=') ? "" : word.substr(word.rfind('/') + 1);
+}
+
 Outcome<void> drop_program_name(std::vector<std::string>& words) {
+  const auto own = std::ranges::find_if(
+      words, [](const std::string& word) { return program_of(word) == "duet" || program_of(word) == "pcs"; });
   const std::string& first = words.front();
-  const std::string_view program = std::string_view{first}.substr(first.rfind('/') + 1);
-  if (first.contains('=') || (program != "duet" && program != "pcs")) {
+  // The rights are those of `apply`, so a plain sudo changes nothing.
+  const auto expected = words.begin() + (program_of(first) == "sudo" && own != words.end() ? 1 : 0);
+  if (own != expected) {
     return failure(
         {.what = formatted("it begins with {}, not with 'duet' or 'pcs'", cited(first.substr(0, first.find('=')))),
          .why = "the file is read without a shell, and runs no other program",
-         .fix = "if it continues the line before, end that line with a backslash"});
+         .fix = own != words.end() ? formatted("remove all that stands before '{}'", program_of(*own))
+                                   : "remove it; if it continues the line before, end that line with a backslash"});
   }
-  words.erase(words.begin());
+  words.erase(words.begin(), own + 1);
   return {};
 }
 
+/// The words as they are written, with their quotes.
+std::vector<std::string_view> written_words(std::string_view command) {
+  std::vector<std::string_view> words;
+  char quote = 0;
+  for (std::size_t begin = 0, at = 0; at <= command.size(); ++at) {
+    if (at == command.size() || (quote == 0 && command[at] == ' ')) {
+      words.push_back(command.substr(begin, at - begin));
+      begin = at + 1;
+    } else if (quote != 0) {
+      if (command[at] == quote) quote = 0;
+    } else if (command[at] == '\\') {
+      ++at;
+    } else if (command[at] == '\'' || command[at] == '"') {
+      quote = command[at];
+    }
+  }
+  return words;
+}
+
+/// The columns that the first word needs. A keyword stays with the word after it, and an operation with its options.
+std::size_t needed_columns(std::span<const std::string_view> words) {
+  constexpr auto keywords = std::to_array<std::string_view>({"op", "meta", "options", "--group"});
+  std::size_t columns = words.front().size();
+  if (!std::ranges::contains(keywords, words.front())) return columns;
+  for (std::size_t i = 1; i < words.size() && (i == 1 || (words.front() == "op" && words[i].contains('='))); ++i)
+    columns += 1 + words[i].size();
+  return columns;
+}
+
 }  // namespace
+
+std::string command_text(std::string_view command) {
+  std::string text;
+  // shell_word() leaves a newline only between single quotes, where two more of them change nothing.
+  for (const char c : command) text += c == '\n' ? std::string_view{"\n''"} : std::string_view{&c, 1};
+  return text + '\n';
+}
+
+std::string wrapped_command_text(std::string_view command) {
+  constexpr std::size_t width = 98;  // before the blank and the backslash
+  const std::vector<std::string_view> words = written_words(command);
+  std::string text;
+  std::string line{words.front()};
+  for (auto rest = std::span{words}.subspan(1); !rest.empty(); rest = rest.subspan(1)) {
+    if (line.size() + 1 + needed_columns(rest) > width) text += command_text(std::exchange(line, "   ") + " \\");
+    line += ' ';
+    line += rest.front();
+  }
+  return text + command_text(line);
+}
 
 Failure at_line(std::size_t number, Failure what) {
   what.code = Exit::data;
@@ -268,7 +339,8 @@ Outcome<std::vector<CommandLine>> read_command_lines(std::string_view text, Ends
   std::size_t number = 0;
   std::size_t first = 0;
   std::size_t quote_line = 0;  // where the open quote began
-  const std::vector<std::string_view> lines = physical_lines(plain);
+  std::size_t all_words = 0;
+  const std::vector<std::string_view> lines = DUET_TRY(physical_lines(plain));
   const auto open_quote = [&] {
     const std::string remark = look_alike_remark(lines[quote_line - 1], 1);
     return failure(at_line(quote_line, {.what = formatted("the quote {} is not closed{}", splitter.quote(), remark)}));
@@ -294,6 +366,9 @@ Outcome<std::vector<CommandLine>> read_command_lines(std::string_view text, Ends
     std::vector<std::string> words = splitter.words();
     if (words.empty()) continue;
     if (auto good = drop_program_name(words); !good) return refuse(failure(at_line(first, good.error())));
+    all_words += words.size();
+    if (all_words > file_words_max) return beyond_limit("file", file_words_max, "words");
+    if (commands.size() == commands_max) return beyond_limit("file", commands_max, "commands");
     commands.push_back({first, std::move(words)});
   }
   // An open quote may have swallowed the end of the frame.

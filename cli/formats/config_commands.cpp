@@ -2,6 +2,7 @@
 // The configuration as commands: for --output-format=cmd and for differences between commits.
 
 #include <algorithm>
+#include <optional>
 #include <set>
 
 #include "cli/formats/alert_text.hpp"
@@ -12,6 +13,7 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/format.hpp"
 #include "core/model/config/alerts.hpp"
+#include "core/model/config/clone.hpp"
 #include "core/model/config/group_order.hpp"
 #include "core/model/config/members.hpp"
 #include "core/model/config/scripts.hpp"
@@ -31,14 +33,20 @@ std::string pair_words(const Attributes& attributes, Secrets secrets) {
   return text;
 }
 
-/// `op` words of all operations. `create` adds a monitor if there is none, even with --no-default-ops.
-std::string operation_words(const std::vector<Operation>& operations) {
-  std::string text;
-  for (const auto& operation : operations) {
-    text += formatted(" op {}", shell_word(operation.action));
-    for (const auto& [name, value] : operation_options(operation)) text += " " + shell_word(name + "=" + value);
+bool has_action(const std::vector<Operation>& operations, std::string_view action) {
+  return std::ranges::any_of(operations,
+                             [&](const Operation& one) { return one.action == action && !watches_stopped(one); });
+}
+
+/// What must be typed so that `create` completes it with `defaults` to `stored`; absent if it would add too much.
+std::optional<std::vector<Operation>> without_defaults(std::vector<Operation> stored,
+                                                       const std::vector<Operation>& defaults) {
+  if (defaults.empty()) return std::nullopt;
+  for (const Operation& one : defaults) {
+    if (!has_action(stored, one.action)) return std::nullopt;
+    if (std::ranges::count(stored, one.action, &Operation::action) == 1) std::erase(stored, one);
   }
-  return text;
+  return stored;
 }
 
 std::string role_word(std::string_view name, ResourceRole role) {
@@ -47,8 +55,9 @@ std::string role_word(std::string_view name, ResourceRole role) {
 
 class CommandWriter {
  public:
-  CommandWriter(const ClusterConfig& config, const std::vector<std::string>& ids, Secrets secrets = Secrets::hidden)
-      : config_{config}, ids_{ids}, secrets_{secrets} {}
+  CommandWriter(const ClusterConfig& config, const std::vector<std::string>& ids, Secrets secrets = Secrets::hidden,
+                OwnOperations own = {})
+      : config_{config}, ids_{ids}, secrets_{secrets}, own_{std::move(own)} {}
 
   std::vector<std::string> run() {
     if (ids_.empty()) head();
@@ -58,22 +67,15 @@ class CommandWriter {
     for (const auto& group : config_.groups) {
       if (!wanted(group.id)) continue;
       add(formatted("resource group add {} {}", group.id, join(group.members, " ")));
-      const Attributes meta = early_meta(group.id, typed_meta(group));
+      const Attributes meta = early_meta(group.id, group_meta(group));
       if (!meta.empty()) add(formatted("resource meta {}{}", group.id, pairs(meta)));
     }
     for (const std::string& words : scripts_) add(words);
-    for (const auto& clone : config_.clones) {
-      if (wanted(clone.id))
-        add(formatted("resource clone {} {}{} --no-default-ops", clone.child, clone.id, pairs(clone.meta)));
+    for (const auto& item : config_.clones) {
+      if (wanted(item.id)) clone(item);
     }
-    for (const auto& device : config_.devices) {
-      if (!wanted(device.id)) continue;
-      std::string text = formatted("stonith create {} {}{}{}", device.id, shell_word(device.agent),
-                                   pairs(device.parameters), operation_words(device.operations));
-      if (!device.meta.empty()) text += " meta" + pairs(device.meta);
-      add(text);
-      if (!std::ranges::contains(device.operations, "monitor", &Operation::action))
-        add(formatted("stonith op delete {} monitor", device.id));
+    for (const auto& item : config_.devices) {
+      if (wanted(item.id)) device(item);
     }
     if (ids_.empty()) {
       constraints();
@@ -87,6 +89,35 @@ class CommandWriter {
   void add(const std::string& words) { lines_.push_back("duet " + words); }
 
   [[nodiscard]] std::string pairs(const Attributes& attributes) const { return pair_words(attributes, secrets_); }
+
+  [[nodiscard]] bool is_short() const { return static_cast<bool>(own_); }
+
+  [[nodiscard]] std::string operation_words(const std::vector<Operation>& operations) const {
+    std::string text;
+    for (const auto& operation : operations) {
+      text += formatted(" op {}", shell_word(operation.action));
+      auto options = operation_options(operation);
+      // The interval comes first. Only a monitor has one by default, and an operation needs one option.
+      if (is_short() && operation.action != "monitor" && operation.interval == Duration{0} && options.size() > 1)
+        options.erase(options.begin());
+      for (const auto& [name, value] : options) text += " " + shell_word(name + "=" + value);
+    }
+    return text;
+  }
+
+  [[nodiscard]] Attributes group_meta(const Group& group) const {
+    Attributes meta = typed_meta(group);
+    Attributes unmarked = meta;
+    unmarked.erase(members_ordered_name);
+    return is_short() && with_member_order(unmarked) == meta ? unmarked : meta;
+  }
+
+  /// The commands add the mark to `requires`, unless it is given. An empty one keeps them from that.
+  void settle_stateless_mark(Attributes& meta) const {
+    if (!requires_no_fencing(meta) || !cluster_options(config_).stonith_enabled) return;
+    const auto mark = meta.try_emplace(stateless_mark_name).first;
+    if (is_short() && mark->second == "true") meta.erase(mark);
+  }
 
   /// Trackers and notify scripts have commands of their own.
   void take_scripts(const ObjectId& id, Attributes& meta) {
@@ -104,7 +135,9 @@ class CommandWriter {
   /// A stateless service is accepted only once it is complete, and the part with its address first.
   Attributes early_meta(const ObjectId& id, Attributes meta) {
     take_scripts(id, meta);
-    if (!is_marked_stateless(meta)) return meta;
+    const bool is_marked = is_marked_stateless(meta);
+    settle_stateless_mark(meta);
+    if (!is_marked) return meta;
     const bool has_address = std::ranges::any_of(primitives_of(config_, id), [this](const ObjectId& member) {
       return config_.primitive(member)->agent.address_parameter() != nullptr;
     });
@@ -132,14 +165,31 @@ class CommandWriter {
     }
   }
 
+  /// `create` adds a monitor if there is none, even with --no-default-ops.
   void primitive(const Primitive& item) {
+    const auto typed = is_short() ? without_defaults(item.operations, own_(item.agent)) : std::nullopt;
     std::string text = formatted("resource create {} {}{}{}", item.id, shell_word(item.agent.text()),
-                                 pairs(item.parameters), operation_words(item.operations));
+                                 pairs(item.parameters), operation_words(typed.value_or(item.operations)));
     if (const Attributes meta = early_meta(item.id, item.meta); !meta.empty()) text += " meta" + pairs(meta);
-    add(text + " --no-default-ops");
-    const auto is_monitor = [](const Operation& one) { return one.action == "monitor" && !watches_stopped(one); };
-    if (std::ranges::none_of(item.operations, is_monitor))
-      add(formatted("resource op delete {} monitor role=Started", item.id));
+    add(typed ? text : text + " --no-default-ops");
+    if (!has_action(item.operations, "monitor")) add(formatted("resource op delete {} monitor role=Started", item.id));
+  }
+
+  void clone(const Clone& item) {
+    const CloneOptions options = clone_options(ClusterConfig{}, item);
+    const bool may_gain_operations = !is_short() || options.promotable || options.notify;
+    add(formatted("resource clone {} {}{}{}", item.child, item.id, pairs(item.meta),
+                  may_gain_operations ? " --no-default-ops" : ""));
+  }
+
+  void device(const FenceDevice& item) {
+    const bool has_default = is_short() && item.operations == own_({"stonith", "", item.agent});
+    std::string text = formatted("stonith create {} {}{}{}", item.id, shell_word(item.agent), pairs(item.parameters),
+                                 has_default ? "" : operation_words(item.operations));
+    if (!item.meta.empty()) text += " meta" + pairs(item.meta);
+    add(text);
+    if (!std::ranges::contains(item.operations, "monitor", &Operation::action))
+      add(formatted("stonith op delete {} monitor", item.id));
   }
 
   void constraints() {
@@ -165,9 +215,10 @@ class CommandWriter {
                     shell_word(score), shell_word(item.expression)));
     }
     for (const auto& item : config_.orders) {
-      add(formatted("constraint order {} {} then {} {} kind={} symmetrical={} id={}", to_string(item.first_action),
-                    item.first, to_string(item.then_action), item.then, to_string(item.kind),
-                    item.symmetrical ? "true" : "false", item.id));
+      const bool has_kind = !is_short() || item.kind != OrderKind::mandatory;
+      add(formatted("constraint order {} {} then {} {}{}{} id={}", to_string(item.first_action), item.first,
+                    to_string(item.then_action), item.then, has_kind ? formatted(" kind={}", to_string(item.kind)) : "",
+                    is_short() && item.symmetrical ? "" : formatted(" symmetrical={}", item.symmetrical), item.id));
     }
     for (const auto& item : config_.colocations) {
       add(formatted("constraint colocation add {} with {} {} id={}{}{}", item.resource, item.with, item.score.text(),
@@ -178,6 +229,7 @@ class CommandWriter {
   const ClusterConfig& config_;
   const std::vector<std::string>& ids_;
   Secrets secrets_;
+  OwnOperations own_;  ///< absent: nothing is left out
   std::vector<std::string> lines_;
   std::vector<std::string> scripts_;
   std::vector<std::string> stateless_;  ///< the commands that come last
@@ -192,6 +244,11 @@ ClusterConfig for_export(ClusterConfig config) {
 
 std::vector<std::string> config_commands(const ClusterConfig& config, const std::vector<std::string>& ids) {
   return CommandWriter{config, ids}.run();
+}
+
+std::vector<std::string> short_commands(const ClusterConfig& config, const OwnOperations& own) {
+  const std::vector<std::string> all;
+  return CommandWriter{config, all, Secrets::hidden, own}.run();
 }
 
 CommandDifference command_difference(const ClusterConfig& before, const ClusterConfig& after) {

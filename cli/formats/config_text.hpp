@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <initializer_list>
 #include <string>
 #include <string_view>
@@ -25,6 +26,12 @@ namespace duet::cli {
 /// One `duet ...` command per element, in an order in which they can be run. `ids`: only these objects; empty: all.
 [[nodiscard]] std::vector<std::string> config_commands(const ClusterConfig& config,
                                                        const std::vector<std::string>& ids);
+
+/// The operations that `resource create` adds for an agent in every installation of Duet. Empty if they come from
+/// another package, which may change them.
+using OwnOperations = std::function<std::vector<Operation>(const AgentRef&)>;
+/// The same commands without what they add by themselves. Rebuilt, operations of different actions may change places.
+[[nodiscard]] std::vector<std::string> short_commands(const ClusterConfig& config, const OwnOperations& own);
 
 /// The commands that only one of two configurations needs.
 struct CommandDifference {

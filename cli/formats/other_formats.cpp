@@ -19,7 +19,7 @@ struct OtherFormat {
   const char* fix;
 };
 
-constexpr std::string_view command_words = "pcs duet";
+constexpr std::string_view command_words = "sudo pcs duet";
 
 constexpr std::array other_text_formats{
     OtherFormat{"node primitive group clone ms master location colocation order property rsc_defaults op_defaults "
@@ -28,7 +28,8 @@ constexpr std::array other_text_formats{
                 "save the CIB as XML on that cluster: cibadmin --query > cib.xml; then: duet import cib.xml"},
     OtherFormat{"Cluster Resources:", "the text that 'pcs config' or 'duet config' shows, which cannot be loaded",
                 "on that cluster: pcs cluster cib FILE, or duet config backup FILE"},
-    OtherFormat{command_words, "a list of commands", "duet apply -f FILE --dry-run, or duet diff -f FILE"},
+    OtherFormat{command_words, "a list of commands",
+                "duet verify FILE, duet apply -f FILE --dry-run, or duet diff -f FILE"},
     OtherFormat{"global_defs vrrp_instance vrrp_script vrrp_sync_group", "a keepalived.conf",
                 "convert it to commands: duet import FILE NEW-FILE"},
     OtherFormat{"totem compatibility: nodelist quorum", "a corosync.conf, which holds no resources",

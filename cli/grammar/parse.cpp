@@ -101,9 +101,13 @@ Outcome<Split> split_options(const std::vector<std::string>& arguments) {
 
 /// Number of words of `spelling` if the words begin with it, else 0.
 std::size_t match(std::string_view spelling, const std::vector<std::string>& words) {
-  const auto parts = split(spelling, ' ');
-  if (parts.size() > words.size()) return 0;
-  return std::equal(parts.begin(), parts.end(), words.begin()) ? parts.size() : 0;
+  for (std::size_t count = 0; const std::string& word : words) {
+    if (!spelling.starts_with(word) || word.size() != std::min(spelling.find(' '), spelling.size())) break;
+    ++count;
+    if (word.size() == spelling.size()) return count;
+    spelling.remove_prefix(word.size() + 1);
+  }
+  return 0;
 }
 
 struct Match {
@@ -121,6 +125,7 @@ Match longest_match(CommandTable table, const std::vector<std::string>& words) {
         if (length > best.length) best = {&command, spelling, length};
       };
       consider(command.words);
+      if (words.empty() || !command.also.contains(words.front())) continue;  // a file has thousands of commands
       for (const auto other : split(command.also, ';')) consider(other);
     }
   }
@@ -167,7 +172,7 @@ Outcome<void> check(CommandTable table, const Invocation& call, const std::vecto
   if (command.kind == Kind::later) return {};
   const std::string usage =
       formatted("duet {}{}{}", command.words, command.synopsis.empty() ? "" : " ", command.synopsis);
-  if (call.args.size() > command.max_args) {
+  if (command.max_args != Command{}.max_args && call.args.size() > command.max_args) {
     if (!next_words(table, command.words).empty()) return no_command(table, words);
     return usage_failure(formatted("'{}' takes no argument {}", call.words, cited(call.args[command.max_args])), usage);
   }

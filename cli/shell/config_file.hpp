@@ -39,6 +39,10 @@ namespace duet::cli {
 [[nodiscard]] Outcome<std::unique_ptr<Connection>> file_connection(const std::string& path,
                                                                    const ConfigContext& context, bool may_create);
 
+/// The same for a file whose text has been read.
+[[nodiscard]] Outcome<std::unique_ptr<Connection>> file_connection(const std::string& path, std::string_view text,
+                                                                   const ConfigContext& context);
+
 /// Answers with that view, and takes no changes.
 [[nodiscard]] std::unique_ptr<Connection> fixed_connection(ClusterView view);
 

@@ -181,6 +181,11 @@ Outcome<std::unique_ptr<Connection>> file_connection(const std::string& path, co
                                                      bool may_create) {
   const bool is_new = may_create && ::access(path.c_str(), F_OK) != 0 && errno == ENOENT;
   const auto text = DUET_TRY(is_new ? Outcome<std::string>{"<configuration/>"} : text_of_file(path));
+  return file_connection(path, text, context);
+}
+
+Outcome<std::unique_ptr<Connection>> file_connection(const std::string& path, std::string_view text,
+                                                     const ConfigContext& context) {
   auto file = DUET_TRY(parse_either(path, text, context, {.unix_ms = context.unix_ms}));
   if (file.is_partial) {
     return failure({.code = Exit::data,

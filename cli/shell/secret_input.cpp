@@ -38,6 +38,7 @@ std::string literal_secret(Shell& shell, const std::string& typed, std::string_v
 Outcome<std::string> read_secret(Shell& shell, std::string_view prompt, const std::string& typed, std::string forms) {
   // A file is no command line. For "-", `apply` looks for the stored secret first.
   if (shell.draft != nullptr && !typed.starts_with('@')) return typed;
+  if (shell.draft != nullptr && shell.draft->is_without_cluster) return "-";
   if (typed == "-") {
     const bool asks = shell.machine().input_is_terminal;
     if (asks) shell.note(formatted("{}: ", prompt));

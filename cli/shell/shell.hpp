@@ -102,6 +102,7 @@ struct Machine {
 struct Draft {
   ClusterView view;
   std::optional<std::vector<ConfigEdit>> edits = {};  ///< of the last command; absent if it only shows something
+  bool is_without_cluster = false;  ///< this machine need not be a node: it may lack the agents and the secrets
 };
 
 class AgentCatalog;

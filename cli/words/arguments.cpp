@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ctime>
 
 #include "cli/words/words.hpp"
 #include "core/agentapi/secrets.hpp"
@@ -280,6 +281,17 @@ Outcome<Score> to_score(std::string_view text) {
   auto score = Score::parse(text);
   if (score) return *score;
   return usage_failure(formatted("{} is not a score", cited(text)), "a whole number, INFINITY or -INFINITY");
+}
+
+std::optional<Duration> lifetime_until(std::string end, std::int64_t now_ms) {
+  std::ranges::replace(end, 'T', ' ');
+  std::tm parts{};
+  const char* rest = strptime(end.c_str(), "%Y-%m-%d %H:%M:%S %z", &parts);
+  if (rest == nullptr || *rest != '\0') return std::nullopt;
+  const std::int64_t offset = parts.tm_gmtoff;
+  const std::int64_t left_ms = (timegm(&parts) - offset) * 1000 - now_ms;
+  constexpr std::int64_t longest_s = std::int64_t{365} * 24 * 3600;
+  return std::chrono::seconds{left_ms <= 0 ? 0 : std::min(left_ms / 1000 + 1, longest_s)};
 }
 
 }  // namespace duet::cli

@@ -69,4 +69,8 @@ struct Filters {
 /// "INFINITY", "-5"; exit 64 with the allowed form.
 [[nodiscard]] Outcome<Score> to_score(std::string_view text);
 
+/// The lifetime of a ban or move that ends at a time as Pacemaker writes it: "2026-01-31 12:00:00 +01:00", or with "T"
+/// and "Z". 0 if it has ended; absent if `end` has another form.
+[[nodiscard]] std::optional<Duration> lifetime_until(std::string end, std::int64_t now_ms);
+
 }  // namespace duet::cli

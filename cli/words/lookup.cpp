@@ -7,13 +7,14 @@
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
+#include "core/model/config/constraint_id.hpp"
 
 namespace duet::cli {
 
 namespace {
 
-std::vector<std::string> ids_of(const ClusterConfig& config, Wanted wanted) {
-  std::vector<std::string> ids;
+std::vector<std::string_view> ids_of(const ClusterConfig& config, Wanted wanted) {
+  std::vector<std::string_view> ids;
   const bool any = wanted == Wanted::resource || wanted == Wanted::resource_or_device;
   if (any || wanted == Wanted::primitive) {
     for (const auto& item : config.primitives) ids.push_back(item.id);
@@ -73,11 +74,12 @@ Outcome<std::vector<NodeId>> find_nodes(const ClusterView& view, const std::vect
 }
 
 Outcome<void> need(const ClusterConfig& config, std::string_view id, Wanted wanted) {
+  if (wanted != Wanted::group && wanted != Wanted::device && config.primitive(id) != nullptr) return {};
   const auto ids = ids_of(config, wanted);
   if (std::ranges::contains(ids, id)) return {};
   Failure what{.code = Exit::not_found, .what = formatted("no {} {}", word(wanted), cited(id))};
   what.subject = std::string{id.substr(0, 64)};
-  what.fix = did_you_mean(id, ids);
+  what.fix = did_you_mean(id, std::vector<std::string>(ids.begin(), ids.end()));
   const bool resource = wanted == Wanted::resource || wanted == Wanted::primitive;
   if (resource && config.device(id) != nullptr) what.fix = formatted("{} is a fence device: duet stonith --help", id);
   if (wanted == Wanted::primitive && config.group(id) != nullptr) {
@@ -124,6 +126,13 @@ Outcome<void> check_id(std::string_view id, std::string_view what) {
   if (is_id(id)) return {};
   return usage_failure(formatted("{} is not a valid {} id", cited(id), what),
                        "a letter or '_', then letters, digits, '_', '.', '-'; at most 64");
+}
+
+Outcome<void> check_constraint_id(std::string_view id) {
+  if (is_constraint_id(id)) return {};
+  return usage_failure(
+      formatted("{} is not a valid constraint id", cited(id)),
+      formatted("a letter or '_', then letters, digits, '_', '.', '-'; at most {}", constraint_id_length));
 }
 
 ObjectId ban_id(const ObjectId& resource, const std::string& node) {

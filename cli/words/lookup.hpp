@@ -34,6 +34,9 @@ inline constexpr std::uint32_t all_commits = 100;  ///< what one answer of duetd
 /// 64 with the allowed form, unless it is an id.
 [[nodiscard]] Outcome<void> check_id(std::string_view id, std::string_view what);
 
+/// The same for a constraint, whose id may hold those of its resources.
+[[nodiscard]] Outcome<void> check_constraint_id(std::string_view id);
+
 /// The id by which `resource clear` knows a ban.
 [[nodiscard]] ObjectId ban_id(const ObjectId& resource, const std::string& node);
 

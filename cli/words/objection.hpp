@@ -17,6 +17,7 @@ enum class Check : std::uint8_t {
   advice,  ///< of a warning that belongs to no check; it has no name, because it refuses nothing
   agent,
   confirmation,  ///< of a question; it has no name, because --yes answers it
+  constraint,    ///< an edited line of a file would leave its old constraint in force
   device,        ///< the settings of a fence device
   dlm,
   last_device,

@@ -50,7 +50,8 @@ std::vector<std::string> with_tags_expanded(const ClusterConfig& config, const s
 
 void keep_notes(const Attributes& now, Attributes& asked) {
   for (const auto& [name, value] : now) {
-    if (name.starts_with(tag_prefix) || name.starts_with(utilization_prefix)) asked.emplace(name, value);
+    if (name.starts_with(tag_prefix) || name.starts_with(utilization_prefix) || name == description_name)
+      asked.emplace(name, value);
   }
 }
 

@@ -8,6 +8,7 @@
 namespace duet::cli {
 
 inline constexpr std::string_view tag_prefix = "tag.";
+inline constexpr const char* description_name = "description";
 
 using Tags = std::map<std::string, std::vector<ObjectId>>;
 
@@ -15,7 +16,8 @@ using Tags = std::map<std::string, std::vector<ObjectId>>;
 /// Replaces each tag in `ids` by its members. If a resource and a tag have the same id, the resource wins.
 [[nodiscard]] std::vector<std::string> with_tags_expanded(const ClusterConfig& config,
                                                           const std::vector<std::string>& ids);
-/// Copies tags and utilization into `asked`. They have their own commands, so a repeated `create` must ignore them.
+/// Copies tags, utilization and the description into `asked`. They have their own commands, so a repeated `create` must
+/// ignore them.
 void keep_notes(const Attributes& now, Attributes& asked);
 void set_tag(ClusterConfig& config, const std::string& tag, const std::vector<ObjectId>& members);
 

@@ -41,7 +41,8 @@ examples, add *--help* to a command.
 	Print the whole configuration: as JSON or as commands, for *duet apply*. Secrets are printed as <hidden> or -, and
 	the path of each URL of an alert is masked. *duet alert config* and *duet config backup* have the whole URL.
 	The commands stand in a frame of two lines: if *sh* runs the file, it hands them to *duet apply*.
-	An export that is cut off is refused.
+	An export that is cut off is refused. The commands leave out Duet's own defaults, and long ones are continued on
+	further lines.
 
 *duet apply* -f _FILE_|- [--prune]
 	Apply a configuration file in one commit; a running resource that it deletes is disabled by a commit before that.
@@ -49,6 +50,9 @@ examples, add *--help* to a command.
 	the same file again changes nothing. Each object in the file replaces the object with the same id. Objects that are
 	not in the file are kept unless *--prune* is given, which needs *--yes*. Secrets that appear as <hidden> in the file
 	keep their values, unless the file is a backup that refers to others. A running resource is stopped before it is deleted.
+
+	If the file defines a resource and adds a location or colocation for it, and the cluster has another that the file
+	lacks, the command fails with 107. *--prune* deletes the other one, and *--force* keeps both.
 
 	A standby, maintenance, ban, move, *disable*, *unmanage* or *stop-all-resources* that the file does not mention is
 	kept, also with *--prune*, and a note says so. A value in the file, such as _target-role=Started_ or _standby=off_,

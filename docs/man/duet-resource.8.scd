@@ -30,6 +30,10 @@ examples, add *--help* to a command.
 *duet resource meta* _ID_ name=value...
 	Set meta attributes of a resource, group or clone. An empty value removes the attribute.
 
+*duet resource description* _ID_ _TEXT_
+	Describe a resource, group, clone or fence device. The text is its meta attribute _description_; an empty one removes
+	that. *stonith description* and *cib element description* are the same command.
+
 *duet resource delete* _ID_... [--no-stop] [--if-exists]
 	Stop resources or whole groups and delete them. If that fails, they are enabled again.
 
@@ -260,6 +264,9 @@ _/var/lib/heartbeat/trace\_ra_) or in *trace_file*. Traces contain secret parame
 
 *duet constraint location add* _ID_ _RESOURCE_ _NODE_ _SCORE_ [role=_ROLE_] [resource-discovery=_MODE_]
 	Add a location constraint with the given id.
+
+*duet constraint rule add* _CONSTRAINT_ [id=_ID_] [role=_ROLE_] [score=_SCORE_|score-attribute=_NAME_] _EXPRESSION_
+	Add a further location rule for the resource of a rule, as in pcs 0.11. It becomes a constraint of its own.
 
 *duet constraint location delete* _ID_...
 	Delete location constraints.

@@ -106,7 +106,9 @@ examples, add *--help* to a command.
 	100; *--list* shows them. Exit codes: 0 PASS, 1 FAIL, 107 refused.
 
 *duet verify* [_FILE_] [--full]
-	Validate the cluster's configuration, or a file in JSON or XML. A value that cannot be read is an error.
+	Validate the cluster's configuration, or a file of commands, JSON or XML. A value that cannot be read is an error.
+	A file needs no cluster, and must make everything that it names. The exit code is 65 if it cannot be read as a
+	configuration, and 78 if that is not valid.
 
 *duet doctor* [_AREA_...] [--node=_NODE_] [--fail-on=warning|error] [--fix]
 	Check for common problems: node names and addresses, links and MTU, corosync, clocks, connectivity to and from the

@@ -100,7 +100,8 @@ A command refuses an option that it cannot honour; its *--help* lists those that
 *--skip-check*=_ID_
 	Skip one check; the option can be repeated. An unknown _ID_ is an error. The checks are:
 	_address_ (the address matches an interface on each node and no other machine uses it),
-	_agent_ (both nodes would run the agent), _device_ (the settings of a fence device), _dlm_,
+	_agent_ (both nodes would run the agent), _constraint_ (an edited line of a file leaves no old constraint in force),
+	_device_ (the settings of a fence device), _dlm_,
 	_last-device_ (each node keeps a fence device), _member_ (a machine belongs to no cluster), _outage_ (a node is left for each service), _parameters_,
 	_power-state_, _proof_ (the same as *--no-proof*), _readiness_, _sbd_,
 	_service_ (the unit, the server's own configuration test and the trial of a new check),

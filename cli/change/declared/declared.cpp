@@ -7,6 +7,7 @@
 #include "cli/change/declared/others_work.hpp"
 #include "cli/change/declared/rivals.hpp"
 #include "cli/formats/config_text.hpp"
+#include "cli/formats/constraint_text.hpp"
 #include "cli/shell/config_file.hpp"
 #include "cli/words/arguments.hpp"
 #include "core/agentapi/secrets.hpp"
@@ -97,15 +98,14 @@ void rename_aliases(Attributes& properties) {
 
 template <class Item>
 void keep_missing(std::vector<Item>& file, const std::vector<Item>& now) {
+  std::set<std::string_view> ids;
+  for (const Item& item : file) ids.insert(item.id);
   std::vector<Item> kept;
   for (const Item& item : now) {
-    const auto replaces_it = [&](const Item& other) {
-      if constexpr (requires { rivals(other, item); }) {
-        if (rivals(other, item)) return true;
-      }
-      return other.id == item.id;
-    };
-    if (std::ranges::none_of(file, replaces_it)) kept.push_back(item);
+    bool is_replaced = ids.contains(item.id);
+    if constexpr (requires { rivals(item, item); })
+      is_replaced = is_replaced || std::ranges::any_of(file, [&](const Item& other) { return rivals(other, item); });
+    if (!is_replaced) kept.push_back(item);
   }
   file.append_range(kept);
 }
@@ -162,7 +162,29 @@ void refer_to_kept_secrets(Shell& shell, const ClusterConfig& now, ClusterConfig
   }
 }
 
+/// Only the order within an action means something, and an export leaves operations out.
+void keep_order_of_operations(const ClusterConfig& now, ClusterConfig& file) {
+  const auto by_action = [](std::vector<Operation> operations) {
+    std::ranges::stable_sort(operations, {}, &Operation::action);
+    return operations;
+  };
+  for (Primitive& item : file.primitives) {
+    const Primitive* old = now.primitive(item.id);
+    if (old != nullptr && old->operations != item.operations &&
+        by_action(old->operations) == by_action(item.operations))
+      item.operations = old->operations;
+  }
+}
+
 }  // namespace
+
+std::set<ObjectId> resource_ids(const ClusterConfig& config) {
+  std::set<ObjectId> ids;
+  for (const Primitive& item : config.primitives) ids.insert(item.id);
+  for (const Group& item : config.groups) ids.insert(item.id);
+  for (const Clone& item : config.clones) ids.insert(item.id);
+  return ids;
+}
 
 bool lacks_something(const ClusterConfig& asked, const ClusterConfig& now) {
   ClusterConfig whole = asked;
@@ -183,10 +205,18 @@ Outcome<Declared> declared_config(Shell& shell, const ClusterConfig& now, Cluste
   const ClusterConfig plain = without_operating_state(now);
   auto file = DUET_TRY(completed_config(plain, std::move(read), ask));
   refer_to_kept_secrets(shell, now, file);
-  if (!prune) keep_rest(file, plain);
+  keep_order_of_operations(now, file);
+  std::set<ObjectId> defined = resource_ids(file);
+  std::set<ObjectId> left;
+  if (!prune) {
+    const std::vector<ObjectId> own = constraint_ids(file);
+    keep_rest(file, plain);
+    left.insert_range(constraint_ids(file));
+    for (const ObjectId& id : own) left.erase(id);
+  }
   add_stateless_marks(now, file);
   std::vector<KeptState> kept = keep_others_work(now, file);
-  return Declared{std::move(file), std::move(kept)};
+  return Declared{std::move(file), std::move(kept), {}, std::move(defined), std::move(left)};
 }
 
 Outcome<ClusterConfig> restored_config(Shell& shell, const ClusterConfig& now, const std::string& path) {

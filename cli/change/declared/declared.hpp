@@ -12,6 +12,8 @@ struct Declared {
   ClusterConfig config;
   std::vector<KeptState> kept = {};  ///< what `config` has of the cluster's operating state, and the file has not
   std::map<ObjectId, std::size_t> lines = {};  ///< of a file of commands: where each object is made
+  std::set<ObjectId> defined = {};             ///< the resources, groups and clones that the file makes
+  std::set<ObjectId> left = {};                ///< the constraints of `config` that only the cluster has
 };
 
 /// Asks for a secret that the file hides and the cluster does not have; empty if there is none. Its argument names it.
@@ -30,6 +32,9 @@ using SecretSource = std::function<std::string(const std::string&)>;
 
 /// completed_config() of the file at `path`; "-" is standard input. Errors also as read_config_file().
 [[nodiscard]] Outcome<ClusterConfig> restored_config(Shell& shell, const ClusterConfig& now, const std::string& path);
+
+/// Of primitives, groups and clones.
+[[nodiscard]] std::set<ObjectId> resource_ids(const ClusterConfig& config);
 
 /// Whether `now` has an object or a setting for which `asked` has nothing.
 [[nodiscard]] bool lacks_something(const ClusterConfig& asked, const ClusterConfig& now);

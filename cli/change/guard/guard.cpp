@@ -14,6 +14,7 @@ namespace {
 
 constexpr auto check_names = std::to_array<std::pair<std::string_view, Check>>({{"address", Check::address},
                                                                                 {"agent", Check::agent},
+                                                                                {"constraint", Check::constraint},
                                                                                 {"device", Check::device},
                                                                                 {"dlm", Check::dlm},
                                                                                 {"last-device", Check::last_device},

@@ -8,7 +8,7 @@
 #include "cli/change/declared/generated_ids.hpp"
 #include "cli/change/declared/others_work.hpp"
 #include "cli/commands/configuration/show.hpp"
-#include "cli/commands/tables/table.hpp"
+#include "cli/commands/configuration/statements.hpp"
 #include "cli/formats/command_lines.hpp"
 #include "cli/formats/config_text.hpp"
 #include "cli/formats/size_limits.hpp"
@@ -27,68 +27,6 @@
 namespace duet::cli {
 
 namespace {
-
-/// The commands that say what there is. Not those that delete, or that act on what runs.
-constexpr std::string_view declaring_commands =
-    "resource create;resource update;resource meta;resource op add;resource op delete;resource group add;"
-    "resource clone;resource promotable;resource master;resource defaults;resource op defaults;resource utilization;"
-    "resource track;resource notify;"
-    "resource enable;resource disable;resource manage;resource unmanage;resource ban;resource move-with-constraint;"
-    "stonith create;stonith update;stonith meta;stonith enable;stonith disable;stonith level add;"
-    "constraint location;constraint location add;constraint order;constraint colocation add;constraint colocation set;"
-    "property set;property unset;node attribute;node utilization;node standby;node unstandby;node maintenance;"
-    "node unmaintenance;tag create;tag update;alert create;alert update;alert recipient add;alert recipient update";
-
-struct Statement {
-  std::size_t line = 0;
-  Invocation call;
-  [[nodiscard]] bool is(std::string_view words) const { return call.command->words == words; }
-  [[nodiscard]] bool creates() const { return is("resource create") || is("stonith create"); }
-  /// Whether the line gives this id, or the beginning from which the ids of a set or pattern are made.
-  [[nodiscard]] bool names(const ObjectId& id) const {
-    return is("constraint location add") || std::ranges::any_of(call.args, [&](const std::string& word) {
-             const auto pair = name_value(word);
-             return pair && (pair->first == "id" || pair->first == "constraint-id") &&
-                    (id + '-').starts_with(pair->second + '-');
-           });
-  }
-};
-
-std::unexpected<Failure> no_configuration(const Invocation& call) {
-  const std::string_view words = call.command == nullptr ? "duet" : call.command->words;
-  const bool removes = words.ends_with(" delete") || words == "resource unclone" || words == "stonith level clear";
-  return failure({.what = formatted("'{}' does not describe the configuration", words),
-                  .fix = removes ? "remove the lines that make the object, and apply the file with --prune"
-                                 : "remove the line, and run that command by itself"});
-}
-
-/// A typed value may not have a newline, but an exported one may: JSON and a CIB can store it. So it passes the
-/// commands as this character, which no word has.
-constexpr char newline_in_draft = '\0';
-
-Outcome<Invocation> parse_statement(std::vector<std::string> words) {
-  for (std::string& word : words) {
-    if (word.find('=') < word.find_first_of(" \n")) std::ranges::replace(word, '\n', newline_in_draft);
-  }
-  auto call = parse(command_table(), words);
-  if (!call) return call;
-  if (call->command == nullptr || !std::ranges::contains(split(declaring_commands, ';'), call->command->words))
-    return no_configuration(*call);
-  for (const auto& [name, value] : call->options) {
-    const OptionInfo& option = *find_option(name);
-    const bool is_own = option.where == 0 && name != "no-proof" && name != "agent-validation";
-    if (is_own || name == "force") continue;
-    const bool is_for_apply = name != "file" && accepts(*find_command(command_table(), {"apply"}), option);
-    return failure({.what = formatted("--{} cannot apply to a single line", name),
-                    .why = "the whole file becomes one commit",
-                    .fix = is_for_apply ? "remove it, or give it to 'duet apply'" : "remove it"});
-  }
-  if (call->command->words.starts_with("node ") && call->args.empty() && !call->has("all")) {
-    return failure({.what = formatted("'{}' needs the name of a node", call->words),
-                    .why = "the file must mean the same on both nodes"});
-  }
-  return call;
-}
 
 /// The resources and fence devices of the cluster that the file may name, because it does not make them itself.
 ClusterConfig foreign_objects(const ClusterConfig& now, const std::vector<Statement>& statements) {
@@ -180,8 +118,9 @@ std::vector<ObjectId> constraints_behind(ClusterConfig config, const Finding& fi
 
 class Drafter {
  public:
-  Drafter(Shell& shell, const ClusterConfig& now, ClusterConfig foreign)
-      : shell_{shell}, rest_{now}, foreign_groups_{foreign.groups} {
+  Drafter(Shell& shell, const ClusterConfig& now, ClusterConfig foreign, bool is_without_cluster = false)
+      : shell_{shell}, rest_{now}, foreign_groups_{foreign.groups}, foreign_ids_{resource_ids(foreign)} {
+    draft_.is_without_cluster = is_without_cluster;
     draft_.view.effective = std::move(foreign);
     // With absent nodes, no command concludes from the draft that there is nothing to remove: see may_be_behind().
     for (const Node& node : now.nodes) draft_.view.state.nodes[node.id].membership = Membership::absent;
@@ -214,8 +153,9 @@ class Drafter {
         lines_.emplace(id, statement.line);
         if (call.has("force")) shell_.forced.insert(id);
       }
+      DUET_TRY(check_config_size(draft_.view.effective, 0));  // now, because each further edit costs more time
     }
-    return check_config_size(draft_.view.effective, 0);  // now, because each further line costs more time
+    return {};
   }
 
   Outcome<Declared> finish(bool prune, const SecretSource& ask) {
@@ -229,21 +169,30 @@ class Drafter {
     auto declared = declared_config(shell_, rest_, file, prune, ask);
     if (!declared) return declared;
     keep_leftovers(rest_, file, declared->config);
-    // duetd would refuse these too, but does not know the line.
-    const std::vector<Finding> known = validate(rest_);
-    for (const Finding& finding : validate(declared->config)) {
-      if (!finding.is_error() || std::ranges::contains(known, finding.text, &Finding::text)) continue;
-      const auto causes = constraints_behind(declared->config, finding);
-      if (!causes.empty() && !std::ranges::contains(causes, finding.subject))
-        return failure(constraints_failure(causes, finding));
-      if (const auto line = lines_.find(finding.subject); line != lines_.end())
-        return failure(at_line(line->second, {.what = finding.text, .fix = finding.fix}));
-    }
+    if (!draft_.is_without_cluster) DUET_TRY(check_valid(declared->config));  // `verify` lists all findings
+    for (const ObjectId& id : foreign_ids_) declared->defined.erase(id);
     declared->lines = std::move(lines_);
     return declared;
   }
 
  private:
+  /// duetd would refuse these too, but does not know the line.
+  [[nodiscard]] Outcome<void> check_valid(const ClusterConfig& config) const {
+    std::vector<Finding> errors = validate(config);
+    std::erase_if(errors, [](const Finding& finding) { return !finding.is_error(); });
+    if (errors.empty()) return {};
+    const std::vector<Finding> known = validate(rest_);
+    for (const Finding& finding : errors) {
+      if (std::ranges::contains(known, finding.text, &Finding::text)) continue;
+      const auto causes = constraints_behind(config, finding);
+      if (!causes.empty() && !std::ranges::contains(causes, finding.subject))
+        return failure(constraints_failure(causes, finding));
+      if (const auto line = lines_.find(finding.subject); line != lines_.end())
+        return failure(at_line(line->second, {.what = finding.text, .fix = finding.fix}));
+    }
+    return {};
+  }
+
   /// The subject of a finding such as a cycle is a resource. Its cause is a constraint, which may be only in the
   /// cluster.
   [[nodiscard]] Failure constraints_failure(const std::vector<ObjectId>& causes, const Finding& finding) const {
@@ -291,7 +240,8 @@ class Drafter {
       if (alert_of_recipient(draft_.view.effective, id) != nullptr) return {};
     } else if (statement.call.command->words.starts_with("constraint ")) {
       // The id of a preference for a pattern has the pattern's checksum, and so belongs to no other rule.
-      const bool is_of_pattern = std::holds_alternative<AddLocationRule>(edit) && args[1] != "rule";
+      const bool is_of_pattern =
+          std::holds_alternative<AddLocationRule>(edit) && statement.is("constraint location") && args[1] != "rule";
       if (!is_of_pattern && !std::holds_alternative<UpdateResource>(edit)) id = subject_of(edit);
     }
     if (!id.empty() && !statement.names(id)) generated_.insert(id);
@@ -380,6 +330,7 @@ class Drafter {
   Draft draft_;
   ClusterConfig rest_;  ///< the cluster's configuration, without the settings that the file removes
   std::vector<Group> foreign_groups_;
+  std::set<ObjectId> foreign_ids_;
   std::set<ObjectId> arranged_;   ///< the groups in which the file places a member
   std::set<ObjectId> generated_;  ///< the ids of constraints, alerts and recipients that no line gives
   std::map<ObjectId, std::size_t> lines_;
@@ -389,19 +340,7 @@ class Drafter {
 
 Outcome<Declared> declared_by_commands(Shell& shell, const ClusterConfig& now, std::string_view text, bool prune,
                                        const SecretSource& ask) {
-  auto lines = read_command_lines(text);
-  if (!lines && shell.force) {
-    auto present = read_command_lines(text, Ends::any);
-    if (present) shell.warn("--force overrides: " + lines.error().what);
-    lines = std::move(present);
-  }
-  if (!lines) return std::unexpected(lines.error());
-  std::vector<Statement> statements;
-  for (const CommandLine& line : *lines) {
-    auto call = parse_statement(line.words);
-    if (!call) return failure(at_line(line.number, call.error()));
-    statements.push_back({line.number, std::move(*call)});
-  }
+  const std::vector<Statement> statements = DUET_TRY(read_statements(shell, text));
   Drafter drafter{shell, now, prune ? without_content(now) : foreign_objects(now, statements)};
   for (const Statement& statement : statements) {
     auto done = drafter.run(statement);
@@ -417,6 +356,31 @@ Outcome<Declared> declared_by_commands(Shell& shell, const ClusterConfig& now, s
     return failure(at_line(statement.line, std::move(why)));
   }
   return drafter.finish(prune, ask);
+}
+
+Outcome<Declared> declared_without_cluster(Shell& shell, std::string_view text) {
+  const std::vector<Statement> statements = DUET_TRY(read_statements(shell, text));
+  std::vector<std::string> names = node_names_in(statements);
+  const bool knows_nodes = names.size() == pair_size;
+  while (names.size() < pair_size) names.push_back(formatted("unnamed-node-{}", names.size() + 1));
+  ClusterView bare;
+  bare.effective.name = "cluster";
+  for (std::uint32_t id = 0; const std::string& name : names) bare.effective.nodes.push_back({NodeId{++id}, name, {}});
+  shell.connect_to(fixed_connection(bare));
+  Drafter drafter{shell, bare.effective, bare.effective, true};
+  for (const Statement& statement : statements) {
+    auto done = drafter.run(statement);
+    if (done) continue;
+    Failure& why = done.error();
+    if (why.code == Exit::not_found && why.why.empty()) {
+      why.why = why.what.starts_with("no node") ? formatted("the file names the nodes {}", join(names, " and "))
+                                                : "without a cluster, only what an earlier line makes counts";
+    } else if (why.code == Exit::not_found && !knows_nodes && statement.is("stonith level add")) {
+      continue;  // its pattern may match a node that the file does not name
+    }
+    return failure(at_line(statement.line, std::move(why)));
+  }
+  return drafter.finish(true, [](const std::string& /*what*/) { return std::string{"unknown"}; });
 }
 
 }  // namespace duet::cli

@@ -14,4 +14,8 @@ namespace duet::cli {
 [[nodiscard]] Outcome<Declared> declared_by_commands(Shell& shell, const ClusterConfig& now, std::string_view text,
                                                      bool prune, const SecretSource& ask);
 
+/// The same with `prune`, for an empty pair whose nodes have the names that the file uses. The shell is connected to
+/// that pair. No secret is read, no agent must be installed, and the result is not validated.
+[[nodiscard]] Outcome<Declared> declared_without_cluster(Shell& shell, std::string_view text);
+
 }  // namespace duet::cli

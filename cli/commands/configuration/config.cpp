@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "cli/agents/operations.hpp"
 #include "cli/change/change.hpp"
 #include "cli/change/declared/others_work.hpp"
 #include "cli/commands/configuration/declared_file.hpp"
@@ -77,7 +78,9 @@ Outcome<Exit> export_config(Shell& shell, const Invocation& call) {
   if (shell.format != Format::cmd) return config_show(shell, call);
   const auto view = DUET_TRY(view_with_known_config(shell));
   shell.out(formatted("{}\n{}\n", frame_begin, export_begin));
-  print_commands(shell, for_export(without_leftovers(view->effective)));
+  const auto own = [&](const AgentRef& agent) { return own_operations(shell.agents(), agent); };
+  for (const std::string& command : short_commands(for_export(without_leftovers(view->effective)), own))
+    shell.out(wrapped_command_text(command));
   shell.out(formatted("{}\n{}\n", export_end, frame_end));
   for (const KeptState& state : operating_state_of(view->effective))
     shell.remark(escape_line(formatted("the export holds {}, so each apply of it sets that again", state.what)));

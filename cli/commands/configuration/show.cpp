@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "cli/commands/configuration/known_config.hpp"
+#include "cli/formats/command_lines.hpp"
 #include "cli/formats/config_text.hpp"
 #include "cli/words/lookup.hpp"
 #include "core/model/config/members.hpp"
@@ -37,7 +38,7 @@ ClusterConfig without_content(const ClusterConfig& config) {
 }
 
 void print_commands(Shell& shell, const ClusterConfig& config) {
-  for (const auto& line : config_commands(config, {})) shell.out(line + "\n");
+  for (const auto& line : config_commands(config, {})) shell.out(command_text(line));
 }
 
 Outcome<Exit> show_config(Shell& shell, const Invocation& /*call*/, const std::vector<std::string>& ids, bool devices) {
@@ -67,7 +68,7 @@ Outcome<Exit> show_config(Shell& shell, const Invocation& /*call*/, const std::v
     return Exit::ok;
   }
   if (shell.format == Format::cmd) {
-    for (const auto& line : config_commands(config, shown)) shell.out(line + "\n");
+    for (const auto& line : config_commands(config, shown)) shell.out(command_text(line));
     return Exit::ok;
   }
   for (const auto& id : shown) shell.out(object_text(config, id));

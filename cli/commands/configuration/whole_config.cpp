@@ -10,6 +10,7 @@
 #include "cli/change/commit/undone_failures.hpp"
 #include "cli/change/declared/declared.hpp"
 #include "cli/change/declared/former_secrets.hpp"
+#include "cli/change/declared/left_constraints.hpp"
 #include "cli/change/declared/others_work.hpp"
 #include "cli/commands/configuration/declared_file.hpp"
 #include "cli/commands/configuration/pushed.hpp"
@@ -160,9 +161,11 @@ Outcome<Exit> apply_file(Shell& shell, const Invocation& call) {
     };
   }
   auto wanted = DUET_TRY(declared_file(shell, view->effective, *path, prune, ask));
-  tell_of_others_work(shell, view->effective, wanted.config);
   const auto lines = std::move(wanted.lines);
-  auto done = change_to_file(shell, call, *path, std::move(wanted), prune ? Asking::deletions : Asking::nothing);
+  auto done = review_left_constraints(shell, call, view->effective, wanted).and_then([&] {
+    tell_of_others_work(shell, view->effective, wanted.config);
+    return change_to_file(shell, call, *path, std::move(wanted), prune ? Asking::deletions : Asking::nothing);
+  });
   if (const auto line = done ? lines.end() : lines.find(done.error().subject); line != lines.end())
     done.error().detail.push_back(formatted("See line {} of '{}'.", line->second, escape_line(*path, 200)));
   return done;

@@ -65,11 +65,6 @@ Outcome<OrderSide> order_side(const ClusterConfig& config, const std::vector<std
   return side;
 }
 
-Outcome<void> order_options(OrderConstraint& order, const std::vector<std::string>& words) {
-  auto options = DUET_TRY(parse_attributes(words, true));
-  return set_order_options(order, options);
-}
-
 /// Takes the roles out of `[ROLE] A with [ROLE] B ... [rsc-role=ROLE] [with-rsc-role=ROLE]`. An id wins over a role.
 Outcome<void> take_roles(const ClusterConfig& config, std::vector<std::string>& words,
                          ColocationConstraint& constraint) {
@@ -164,7 +159,8 @@ Outcome<Exit> order_add(Shell& shell, const Invocation& call) {
   order.then = then.id;
   order.first_action = first.action;
   order.then_action = then.action;
-  DUET_TRY(order_options(order, {call.args.begin() + static_cast<std::ptrdiff_t>(position), call.args.end()}));
+  const Attributes options = DUET_TRY(parse_attributes(call.args_from(position), true));
+  DUET_TRY(set_order_options(shell, order, options));
   if (order.id.empty()) {
     order.id = formatted("order-{}-{}-{}", order.first, order.then, ascii_lower(to_string(order.kind)));
     const auto has_other_actions = [&](const OrderConstraint& known) {
@@ -236,7 +232,7 @@ Outcome<Exit> colocation_add(Shell& shell, const Invocation& call) {
     std::string text = words[i];
     if (text.starts_with("id=")) {
       constraint.id = text.substr(3);
-      DUET_TRY(check_id(constraint.id, "constraint"));
+      DUET_TRY(check_constraint_id(constraint.id));
       continue;
     }
     if (text.starts_with("influence=")) {

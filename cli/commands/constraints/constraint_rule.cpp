@@ -3,14 +3,17 @@
 #include "cli/commands/constraints/constraint_rule.hpp"
 
 #include <algorithm>
+#include <set>
 
-#include "cli/formats/constraint_text.hpp"
+#include "cli/commands/handlers.hpp"
 #include "cli/words/arguments.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/patterns.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/model/config/clone.hpp"
+#include "core/model/config/operating_state.hpp"
 #include "core/model/config/rule.hpp"
 #include "core/model/text.hpp"
 
@@ -37,7 +40,7 @@ Outcome<void> set_rule_options(LocationRule& rule, Attributes options) {
   if (options.contains("constraint-id")) options["id"] = options["constraint-id"];
   for (const auto& [name, value] : options) {
     if (name == "id" || name == "constraint-id") {
-      DUET_TRY(check_id(value, "constraint"));
+      DUET_TRY(check_constraint_id(value));
       rule.id = value;
     } else if (name == "score") {
       rule.score = DUET_TRY(to_score(value));
@@ -52,6 +55,56 @@ Outcome<void> set_rule_options(LocationRule& rule, Attributes options) {
   return {};
 }
 
+/// pcs exports a ban or move with a lifetime as the rule `#uname eq [string] NODE and date lt END`. Absent for another.
+Outcome<std::optional<LocationConstraint>> as_expiring(Shell& shell, const ClusterConfig& config,
+                                                       const LocationRule& rule,
+                                                       const std::vector<std::string>& typed) {
+  std::vector<std::string> words = split_at_blanks(join(typed, " "));
+  if (words.size() == 8 && words[2] == "string") words.erase(words.begin() + 2);
+  if (!is_ban_or_move(rule.id) || !rule.score_attribute.empty() || words.size() != 7 ||
+      join(words, " ") != formatted("#uname eq {} and date lt {}", words[2], words[6]))
+    return std::nullopt;
+  const auto lifetime = lifetime_until(words[6], shell.machine().unix_ms());
+  if (!lifetime) return std::nullopt;
+  const NodeId node = DUET_TRY(find_node(config, words[2]));
+  return LocationConstraint{rule.id, rule.resource, node, rule.score, *lifetime, rule.role};
+}
+
+/// `words` are the options and the expression. With `is_pattern`, each rule's id ends with that of its resource.
+Outcome<Exit> add_rules(Shell& shell, const Invocation& call, const std::vector<ObjectId>& ids, bool is_pattern,
+                        const std::vector<std::string>& words) {
+  const auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
+  const auto is_option = [](const std::string& word) { return word.find('=') < word.find(' '); };
+  const auto expression_begins = std::ranges::find_if_not(words, is_option);
+  auto options = DUET_TRY(parse_attributes({words.begin(), expression_begins}, true));
+  const std::vector<std::string> expression{expression_begins, words.end()};
+  if (const auto discovery = options.extract("resource-discovery")) {
+    if (DUET_TRY(is_exclusive_discovery(shell, discovery.mapped()))) {
+      return usage_failure("a rule cannot have resource-discovery=exclusive",
+                           "add the opposite rule with score=-INFINITY");
+    }
+  }
+  std::vector<ConfigEdit> edits;
+  for (const ObjectId& id : ids) {
+    LocationRule rule{"", id, "", Score::infinity()};
+    DUET_TRY(set_rule_options(rule, options));
+    if (is_pattern && !rule.id.empty()) rule.id += "-" + id;
+    if (const auto expiring = DUET_TRY(as_expiring(shell, config, rule, expression))) {
+      expiring->lifetime == Duration{0} ? shell.warn(rule.id + " has expired, and is left out")
+                                        : void(edits.emplace_back(AddLocation{*expiring}));
+      continue;
+    }
+    rule.expression = DUET_TRY(rule_expression(expression));
+    if (is_pattern && (rule.expression + rule.score_attribute).contains('%')) {
+      return usage_failure("duet cannot put a part of the resource's id into a rule", "add a rule for each resource");
+    }
+    if (rule.id.empty()) rule.id = free_constraint_id(config, "location-" + id);
+    edits.emplace_back(AddLocationRule{rule});
+  }
+  return edits.empty() ? unchanged_config(shell, call) : submit(shell, call, {.body = std::move(edits)});
+}
+
 }  // namespace
 
 Outcome<ResourceRole> to_role(std::string_view text) {
@@ -60,13 +113,23 @@ Outcome<ResourceRole> to_role(std::string_view text) {
 }
 
 std::string free_constraint_id(const ClusterConfig& config, const std::string& base) {
-  const std::vector<std::string> used = constraint_ids(config);
+  std::set<std::string_view> used;
+  const auto add = [&](const auto& constraints) {
+    for (const auto& item : constraints) {
+      if (item.id.starts_with(base)) used.insert(item.id);
+    }
+  };
+  add(config.locations);
+  add(config.rules);
+  add(config.orders);
+  add(config.colocations);
   std::string id = base;
-  for (int n = 1; std::ranges::contains(used, id); ++n) id = formatted("{}-{}", base, n);
+  for (int n = 1; used.contains(id); ++n) id = formatted("{}-{}", base, n);
   return id;
 }
 
 std::vector<ConfigEdit> rule_edits(const ClusterConfig& config, std::vector<LocationRule> wanted) {
+  if (wanted == config.rules) return {};
   std::vector<ObjectId> outdated;
   for (const LocationRule& rule : config.rules) {
     if (!std::ranges::contains(wanted, rule)) outdated.push_back(rule.id);
@@ -79,7 +142,7 @@ std::vector<ConfigEdit> rule_edits(const ClusterConfig& config, std::vector<Loca
   return edits;
 }
 
-Outcome<void> set_order_options(OrderConstraint& order, const Attributes& options) {
+Outcome<void> set_order_options(Shell& shell, OrderConstraint& order, const Attributes& options) {
   for (const auto& [name, value] : options) {
     if (name == "kind") {
       const auto kind = enum_from_text<OrderKind>(value);
@@ -93,8 +156,10 @@ Outcome<void> set_order_options(OrderConstraint& order, const Attributes& option
       if (!on) return usage_failure(formatted("symmetrical {} is neither true nor false", cited(value)));
       order.symmetrical = *on;
     } else if (name == "id") {
-      DUET_TRY(check_id(value, "constraint"));
+      DUET_TRY(check_constraint_id(value));
       order.id = value;
+    } else if (name == "require-all" && parse_bool(value)) {
+      shell.warn("require-all has no effect: after a clone, one running instance is enough");
     } else {
       return usage_failure(formatted("{} is not an option of an order constraint", cited(name)),
                            "kind or score, symmetrical, id");
@@ -126,29 +191,22 @@ Outcome<Exit> location_rule(Shell& shell, const Invocation& call) {
   auto view = DUET_TRY(shell.view());
   const ClusterConfig& config = view->effective;
   const auto ids = DUET_TRY(located_resources(shell, config, call.args[0]));
-  const auto is_option = [](const std::string& word) { return word.find('=') < word.find(' '); };
-  const auto expression_begins = std::find_if_not(call.args.begin() + 2, call.args.end(), is_option);
-  auto options = DUET_TRY(parse_attributes({call.args.begin() + 2, expression_begins}, true));
-  auto expression = DUET_TRY(rule_expression({expression_begins, call.args.end()}));
-  if (const auto discovery = options.extract("resource-discovery")) {
-    if (DUET_TRY(is_exclusive_discovery(shell, discovery.mapped()))) {
-      return usage_failure("a rule cannot have resource-discovery=exclusive",
-                           "add the opposite rule with score=-INFINITY");
-    }
+  return add_rules(shell, call, ids, is_pattern_word(call.args[0]), call.args_from(2));
+}
+
+Outcome<Exit> rule_add(Shell& shell, const Invocation& call) {
+  const auto view = DUET_TRY(shell.view());
+  const std::string& first = call.args[0];
+  std::vector<ObjectId> of_pattern;
+  for (const LocationRule& rule : view->effective.rules) {
+    if (rule.id == first) return add_rules(shell, call, {rule.resource}, false, call.args_from(1));
+    if (rule.id.starts_with(first) && rule.id == first + "-" + rule.resource) of_pattern.push_back(rule.resource);
   }
-  const bool is_pattern = is_pattern_word(call.args[0]);
-  std::vector<ConfigEdit> edits;
-  for (const ObjectId& id : ids) {
-    LocationRule rule{"", id, expression, Score::infinity()};
-    DUET_TRY(set_rule_options(rule, options));
-    if (is_pattern && (rule.expression + rule.score_attribute).contains('%')) {
-      return usage_failure("duet cannot put a part of the resource's id into a rule", "add a rule for each resource");
-    }
-    if (is_pattern && !rule.id.empty()) rule.id += "-" + id;
-    if (rule.id.empty()) rule.id = free_constraint_id(config, "location-" + id);
-    edits.emplace_back(AddLocationRule{rule});
-  }
-  return submit(shell, call, {.body = std::move(edits)});
+  if (!of_pattern.empty()) return add_rules(shell, call, of_pattern, true, call.args_from(1));
+  return failure({.code = Exit::not_found,
+                  .what = formatted("no location rule {}", cited(first)),
+                  .fix = "name the resource instead: duet constraint location RESOURCE rule EXPRESSION",
+                  .subject = first.substr(0, 64)});
 }
 
 }  // namespace duet::cli

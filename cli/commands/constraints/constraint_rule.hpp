@@ -15,7 +15,7 @@ namespace duet::cli {
                                             const std::vector<std::string>& words);
 
 /// Applies the options kind, score, symmetrical and id to an order constraint.
-[[nodiscard]] Outcome<void> set_order_options(OrderConstraint& order, const Attributes& options);
+[[nodiscard]] Outcome<void> set_order_options(Shell& shell, OrderConstraint& order, const Attributes& options);
 [[nodiscard]] Outcome<ResourceRole> to_role(std::string_view text);
 /// `base`, or the first of base-1, base-2, ... that no constraint has.
 [[nodiscard]] std::string free_constraint_id(const ClusterConfig& config, const std::string& base);

@@ -10,6 +10,7 @@
 #include "cli/words/resource_sets.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
+#include "core/base/limits.hpp"
 #include "core/model/text.hpp"
 
 namespace duet::cli {
@@ -21,7 +22,9 @@ struct SetWords {
   Attributes options;  ///< after `setoptions`
 };
 
-Outcome<void> set_option_of_set(ResourceSet& set, const std::string& name, const std::string& value, bool of_order) {
+/// `is_awaited`: a later set of an order waits for this one.
+Outcome<void> set_option_of_set(Shell& shell, ResourceSet& set, const std::string& name, const std::string& value,
+                                bool of_order, bool is_awaited) {
   const auto flag = parse_bool(value);
   const auto action = enum_from_text<OrderAction>(value);
   if (name == "sequential" && flag) {
@@ -30,10 +33,13 @@ Outcome<void> set_option_of_set(ResourceSet& set, const std::string& name, const
     set.action = *action;
   } else if (name == "role" && !of_order) {
     set.role = DUET_TRY(to_role(value));
-  } else if (name == "require-all" && flag == false) {
+  } else if (name == "require-all" && flag == false && is_awaited) {
     return failure({.id = "E24",
                     .what = "duet does not support require-all=false",
                     .fix = "order the resource after a clone: one running instance is enough"});
+  } else if ((name == "action" && action) || (name == "role" && parse_role(value)) ||
+             (name == "require-all" && flag == false)) {  // Pacemaker stores them too
+    shell.warn(formatted("{}={} has no effect in this set", name, value));
   } else if (name != "require-all" || !flag) {
     return usage_failure(formatted("{} is not an option of this set", cited(name + "=" + value)),
                          of_order ? "sequential=true|false, action=start|stop|promote|demote"
@@ -42,7 +48,8 @@ Outcome<void> set_option_of_set(ResourceSet& set, const std::string& name, const
   return {};
 }
 
-Outcome<SetWords> parse_sets(const ClusterConfig& config, const std::vector<std::string>& words, bool of_order) {
+Outcome<SetWords> parse_sets(Shell& shell, const ClusterConfig& config, const std::vector<std::string>& words,
+                             bool of_order) {
   const auto end = std::ranges::find(words, "setoptions");
   auto options = DUET_TRY(parse_attributes({end == words.end() ? end : end + 1, words.end()}, true));
   SetWords parsed{{}, std::move(options)};
@@ -51,7 +58,8 @@ Outcome<SetWords> parse_sets(const ClusterConfig& config, const std::vector<std:
     if (*word == "set") {
       parsed.sets.emplace_back();
     } else if (const auto pair = name_value(*word)) {
-      good = set_option_of_set(parsed.sets.back(), pair->first, pair->second, of_order);
+      const bool is_awaited = of_order && std::find(word, end, "set") != end;
+      good = set_option_of_set(shell, parsed.sets.back(), pair->first, pair->second, of_order, is_awaited);
     } else {
       good = need(config, *word, Wanted::resource);
       parsed.sets.back().members.push_back(*word);
@@ -70,6 +78,11 @@ Outcome<Exit> submit_pairs(Shell& shell, const Invocation& call, std::vector<Con
     return usage_failure("this set constrains nothing",
                          "give it two resources and sequential=true, or add a second set");
   }
+  if (edits.size() > limits::constraints) {
+    return usage_failure(
+        formatted("this set stands for {} constraints, and the limit is {}", edits.size(), limits::constraints),
+        "put its resources into groups, and name those");
+  }
   shell.note(formatted("Note: the set is stored as {} constraint{}, with ids from {}-1\n", edits.size(),
                        edits.size() == 1 ? "" : "s", base));
   return submit(shell, call, {.body = std::move(edits)});
@@ -87,9 +100,9 @@ std::string base_id(const ClusterConfig& config, std::string_view kind, const Se
 
 Outcome<Exit> order_sets(Shell& shell, const Invocation& call, const std::vector<std::string>& words) {
   auto view = DUET_TRY(shell.view());
-  const auto parsed = DUET_TRY(parse_sets(view->effective, words, true));
+  const auto parsed = DUET_TRY(parse_sets(shell, view->effective, words, true));
   OrderConstraint common;
-  DUET_TRY(set_order_options(common, parsed.options));
+  DUET_TRY(set_order_options(shell, common, parsed.options));
   const std::string base = base_id(view->effective, "order", parsed);
   std::vector<ConfigEdit> edits;
   for (OrderConstraint& order : order_pairs(parsed.sets, common)) {
@@ -101,7 +114,7 @@ Outcome<Exit> order_sets(Shell& shell, const Invocation& call, const std::vector
 
 Outcome<Exit> colocation_sets(Shell& shell, const Invocation& call, const std::vector<std::string>& words) {
   auto view = DUET_TRY(shell.view());
-  const auto parsed = DUET_TRY(parse_sets(view->effective, words, false));
+  const auto parsed = DUET_TRY(parse_sets(shell, view->effective, words, false));
   Outcome<Score> score = Score::infinity();
   for (const auto& [name, value] : parsed.options) {
     if (name == "score") score = to_score(value);

@@ -142,7 +142,7 @@ Outcome<Exit> location_set(Shell& shell, const Invocation& call) {
 Outcome<Exit> location_add(Shell& shell, const Invocation& call) {
   auto view = DUET_TRY(shell.view());
   const ClusterConfig& config = view->effective;
-  DUET_TRY(check_id(call.args[0], "constraint"));
+  DUET_TRY(check_constraint_id(call.args[0]));
   const auto ids = DUET_TRY(located_resources(shell, config, call.args[1]));
   auto node = DUET_TRY(find_node(config, call.args[2]));
   LocationConstraint constraint{call.args[0], "", node, Score::infinity()};

@@ -1,22 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-// why, why-not, verify.
+// why, why-not.
 
 #include <algorithm>
 
 #include "cli/change/change.hpp"
-#include "cli/change/declared/declared.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/render/simple_json.hpp"
-#include "cli/shell/config_file.hpp"
 #include "cli/shell/waiting.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
-#include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/fencing/turn_text.hpp"
-#include "core/model/config/fence_cover.hpp"
-#include "core/model/options/options.hpp"
-#include "core/model/validation/option_review.hpp"
 #include "status/moves.hpp"
 #include "status/why_text.hpp"
 
@@ -70,38 +64,6 @@ Outcome<Exit> why(Shell& shell, const Invocation& call) {
 
 Outcome<Exit> why_not(Shell& shell, const Invocation& call) {
   return why(shell, call);
-}
-
-Outcome<Exit> verify(Shell& shell, const Invocation& call) {
-  if (!call.args.empty()) {
-    auto file = DUET_TRY(file_connection(call.args[0], config_context(shell), false));
-    shell.connect_to(std::move(file));
-  }
-  auto view = DUET_TRY(shell.view());
-  std::vector<Finding> findings = fencing_findings(view->effective, view->state);
-  findings.insert(findings.begin(), view->unsafe.begin(), view->unsafe.end());
-  for (auto& finding : validate(view->effective)) findings.push_back(std::move(finding));
-  for (auto& finding : review_options(view->effective)) {
-    if (!finding.is_error()) continue;
-    std::erase_if(findings, [&](const Finding& told) { return !told.is_error() && told.repeats(finding); });
-    findings.push_back(std::move(finding));
-  }
-  const bool wrong =
-      std::any_of(findings.begin(), findings.end(), [](const Finding& finding) { return finding.is_error(); });
-  if (shell.format == Format::json) {
-    shell.out(findings_json(findings, !wrong));
-    return wrong ? Exit::invalid_config : Exit::ok;
-  }
-  for (const auto& finding : findings) {
-    if (!finding.is_error() && !shell.verbose && !call.has("full")) continue;
-    shell.out(formatted("{}: {}\n", finding.is_error() ? "error" : "warning", escape_line(finding.text, 400)));
-    if (!finding.fix.empty() && (shell.verbose || call.has("full"))) {
-      shell.out(formatted("  fix: {}\n", escape_line(finding.fix, 400)));
-    }
-  }
-  if (!wrong) return Exit::ok;
-  shell.out("Errors found during check: config not valid\n");
-  return Exit::invalid_config;
 }
 
 }  // namespace duet::cli

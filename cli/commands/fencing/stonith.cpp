@@ -18,6 +18,7 @@
 #include "cli/shell/secret_input.hpp"
 #include "cli/shell/waiting.hpp"
 #include "cli/words/lookup.hpp"
+#include "cli/words/tags.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
@@ -51,6 +52,7 @@ Outcome<FenceDevice> build_device(Shell& shell, const Invocation& call, const Cl
   if (words.clone) {
     return usage_failure("a fence device cannot be cloned", "leave that out: both nodes can use every device");
   }
+  for (const std::string& text : drop_idle_operations(words.operations)) shell.warn(text);
   auto operations = DUET_TRY(device_operations(words.operations));
   auto agent = resolve_fence_agent(shell.agents(), call.args[1], view.node_name);
   if (!agent && shell.draft != nullptr)
@@ -70,8 +72,7 @@ Outcome<FenceDevice> build_device(Shell& shell, const Invocation& call, const Cl
   return device;
 }
 
-Outcome<Exit> exists_already(Shell& shell, const Invocation& call, const ClusterConfig& config,
-                             const FenceDevice& wanted) {
+Outcome<Exit> exists_already(Shell& shell, const Invocation& call, const ClusterConfig& config, FenceDevice wanted) {
   const FenceDevice* now = config.device(wanted.id);
   if (now == nullptr) {
     return failure({.code = Exit::exists,
@@ -80,6 +81,7 @@ Outcome<Exit> exists_already(Shell& shell, const Invocation& call, const Cluster
                     .fix = "choose another id",
                     .subject = wanted.id});
   }
+  keep_notes(now->meta, wanted.meta);
   auto lines = difference(*now, wanted);
   if (lines.empty()) return unchanged_config(shell, call);
   std::string fix = "duet stonith update " + wanted.id;

@@ -273,7 +273,12 @@ Outcome<Exit> level_add(Shell& shell, const Invocation& call) {
   const ClusterConfig& config = view->effective;
   auto level = DUET_TRY(level_number(call.args[0]));
   const auto targets = DUET_TRY(nodes_named(config, call.args[1]));
-  const auto devices = DUET_TRY(device_ids(config, call.args, 2));
+  std::vector<std::string> words = call.args;
+  if (words.size() > 3 && words.back().starts_with("id=")) {
+    shell.note("Note: a level is known by its node and number, so the id is not stored\n");
+    words.pop_back();
+  }
+  const auto devices = DUET_TRY(device_ids(config, words, 2));
   std::vector<ConfigEdit> edits;
   Objections found;
   for (const NodeId target : targets) {

@@ -8,6 +8,7 @@
 #include "cli/commands/handlers.hpp"
 #include "cli/render/simple_json.hpp"
 #include "cli/words/arguments.hpp"
+#include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 
@@ -15,9 +16,13 @@ namespace duet::cli {
 
 namespace {
 
+const Attributes& defaults_of(const ClusterConfig& config, AttributeScope scope) {
+  return scope == AttributeScope::operation_defaults ? config.operation_defaults : config.resource_defaults;
+}
+
 Outcome<Exit> show_defaults(Shell& shell, const ClusterConfig& config, AttributeScope scope) {
   const bool operations = scope == AttributeScope::operation_defaults;
-  const Attributes& now = operations ? config.operation_defaults : config.resource_defaults;
+  const Attributes& now = defaults_of(config, scope);
   if (shell.format == Format::json) {
     shell.out(names_json("duet.defaults/1", "defaults", now));
     return Exit::ok;
@@ -34,21 +39,33 @@ Outcome<Exit> show_defaults(Shell& shell, const ClusterConfig& config, Attribute
   return Exit::ok;
 }
 
-Outcome<Exit> set_defaults(Shell& shell, const Invocation& call, AttributeScope scope) {
-  auto view = DUET_TRY(shell.view());
-  if (call.args.empty()) return show_defaults(shell, view->effective, scope);
-  std::vector<std::string> words = call.args;
-  if (call.words.ends_with(" set") && words.front() == "create") {
-    const auto meta = std::ranges::find(words, "meta");
-    const auto is_id_option = [](const std::string& word) { return word.starts_with("id="); };
-    if (meta == words.end() || !std::all_of(words.begin() + 1, meta, is_id_option) ||
-        std::ranges::contains(words, "rule")) {
-      return usage_failure("duet has one set of defaults, without a score or a rule", "set create meta name=value...");
-    }
-    if (meta != words.begin() + 1) shell.note("Note: duet has one set of defaults, so the id is not stored\n");
-    words.erase(words.begin(), meta + 1);
+/// `create [id=ID] [score=SCORE] [meta name=value...]`. Pacemaker ranks its sets, and Duet merges them into `now`.
+Outcome<Attributes> values_of_set(Shell& shell, const std::vector<std::string>& words, const Attributes& now) {
+  if (std::ranges::contains(words, "rule"))
+    return usage_failure("duet has one set of defaults, without a rule", "give the values to the resources themselves");
+  const auto meta = std::ranges::find(words, "meta");
+  const auto options = DUET_TRY(take_filters({words.begin() + 1, meta}, {"id", "score"}));
+  if (!options.rest.empty()) return usage_failure("the values of a set follow 'meta'", "set create meta name=value...");
+  auto values = DUET_TRY(parse_attributes({meta == words.end() ? meta : meta + 1, words.end()}, true));
+  const bool may_be_outranked = shell.draft != nullptr || options.values.contains("score");
+  for (const auto& [name, value] : values) {
+    const auto other = now.find(name);
+    if (!may_be_outranked || other == now.end() || other->second == value) continue;
+    return usage_failure(formatted("another set gives {} another value, and duet has only one set", cited(name)),
+                         "keep the value of the set that has the higher score, or else comes first");
   }
-  auto values = DUET_TRY(parse_attributes(words));
+  if (!options.values.empty()) shell.note("Note: duet has one set of defaults, so no id or score is stored\n");
+  return values;
+}
+
+Outcome<Exit> set_defaults(Shell& shell, const Invocation& call, AttributeScope scope) {
+  const auto view = DUET_TRY(shell.view());
+  const ClusterConfig& config = view->effective;
+  if (call.args.empty()) return show_defaults(shell, config, scope);
+  const bool is_set = call.words.ends_with(" set") && call.args.front() == "create";
+  auto values =
+      DUET_TRY(is_set ? values_of_set(shell, call.args, defaults_of(config, scope)) : parse_attributes(call.args));
+  if (values.empty()) return unchanged_config(shell, call);
   std::vector<ConfigEdit> edits{SetAttributes{scope, std::move(values)}};
   return submit(shell, call, {.body = std::move(edits)});
 }

@@ -109,11 +109,15 @@ Outcome<Exit> exists_already(Shell& shell, const Invocation& call, const Cluster
 
 /// `apply` looks for the agents of new resources itself, so a line of a file needs its agent only for the defaults.
 Outcome<ResolvedAgent> agent_to_create(Shell& shell, const Invocation& call, const ClusterView& view) {
-  if (const auto named = AgentRef::parse(call.args[1]); named && shell.draft != nullptr) {
-    if (named->standard == "ocf" ? call.has("no-default-ops") : named->standard != "stonith")
+  const std::string& typed = call.args[1];
+  const bool may_lack_it = shell.draft != nullptr && shell.draft->is_without_cluster;
+  if (const auto named = AgentRef::parse(typed); named && shell.draft != nullptr) {
+    if (named->standard == "ocf" ? may_lack_it || call.has("no-default-ops") : named->standard != "stonith")
       return ResolvedAgent{*named};
   }
-  return resolve_resource_agent(shell, call.args[1], view);
+  auto resolved = resolve_resource_agent(shell, typed, view);
+  if (!resolved && may_lack_it && resolved.error().id == "E02") return ResolvedAgent{{"ocf", "heartbeat", typed}};
+  return resolved;
 }
 
 /// Resource, its operations checked and completed, from what was typed.
@@ -196,6 +200,7 @@ struct Creation {
 Outcome<Creation> read_creation(Shell& shell, const Invocation& call) {
   DUET_TRY(check_id(call.args[0], "resource"));
   auto words = DUET_TRY(parse_resource_words(call.args_from(2)));
+  for (const std::string& text : drop_idle_operations(words.operations)) shell.warn(text);
   DUET_TRY(typed_operations(words.operations));
   auto place = DUET_TRY(group_place(call, words));
   auto view = DUET_TRY(shell.view());
@@ -207,7 +212,8 @@ Outcome<Creation> read_creation(Shell& shell, const Invocation& call) {
 Outcome<std::vector<ConfigEdit>> checked_creation(Shell& shell, const Invocation& call, const Creation& asked,
                                                   const std::vector<ConfigEdit>& earlier = {}) {
   const ClusterConfig& now = asked.view.effective;
-  const ClusterConfig config = earlier.empty() ? now : apply_edits(now, earlier, true).value_or(now);
+  const auto edited = earlier.empty() ? std::nullopt : std::optional{apply_edits(now, earlier, true).value_or(now)};
+  const ClusterConfig& config = edited ? *edited : now;  // no copy: a file has up to 1,000 such commands
   const Novelty novelty = novelty_of(asked.primitive, nullptr, call.has("disabled"));
   DUET_TRY(review_on_machines(shell, call, asked.view, config, asked.primitive, novelty));
   if (!asked.place && !asked.clone && shell.draft == nullptr)
@@ -304,6 +310,14 @@ Outcome<Exit> resource_meta(Shell& shell, const Invocation& call) {
   if (view->effective.group(id) != nullptr) meta = with_member_order(*meta);
   std::vector<ConfigEdit> edits{UpdateResource{id, {}, with_stateless_mark(view->effective, std::move(*meta)), {}}};
   return submit(shell, call, {.body = std::move(edits), .goal = goal_of(view->effective, id)});
+}
+
+Outcome<Exit> resource_description(Shell& shell, const Invocation& call) {
+  const auto view = DUET_TRY(shell.view());
+  const std::string& id = call.args[0];
+  DUET_TRY(need(view->effective, id, Wanted::resource_or_device));
+  auto meta = DUET_TRY(parse_attributes({formatted("{}={}", description_name, call.args[1])}));
+  return submit(shell, call, {.body = std::vector<ConfigEdit>{UpdateResource{id, {}, std::move(meta), {}}}});
 }
 
 namespace {

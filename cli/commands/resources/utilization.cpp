@@ -86,7 +86,7 @@ Outcome<Exit> resource_utilization(Shell& shell, const Invocation& call) {
   auto view = DUET_TRY(shell.view());
   const ClusterConfig& config = view->effective;
   const std::string id = call.args.empty() ? "" : call.args[0];
-  if (!id.empty()) {
+  if (!id.empty() && config.device(id) == nullptr) {
     DUET_TRY(need(config, id, Wanted::primitive));
   }
   if (call.args.size() > 1) {
@@ -94,10 +94,12 @@ Outcome<Exit> resource_utilization(Shell& shell, const Invocation& call) {
     return store(shell, call, amounts, UpdateResource{id, {}, amounts, {}});
   }
   std::map<std::string, Attributes> owners;
-  for (const auto& primitive : config.primitives) {
-    const Attributes amounts = amounts_of(primitive.meta, "");
-    if (!amounts.empty() && (id.empty() || primitive.id == id)) owners[primitive.id] = amounts;
-  }
+  const auto add = [&](const auto& owner) {
+    const Attributes amounts = amounts_of(owner.meta, "");
+    if (!amounts.empty() && (id.empty() || owner.id == id)) owners[owner.id] = amounts;
+  };
+  std::ranges::for_each(config.primitives, add);
+  std::ranges::for_each(config.devices, add);
   return show(shell, "resource", owners);
 }
 

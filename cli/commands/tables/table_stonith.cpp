@@ -59,7 +59,7 @@ constexpr std::array stonith_table{
         .synopsis =
             "ID AGENT [name=value]... [op ACTION name=value...]... [meta name=value...] [--disabled] [--no-proof]",
         .summary = "Test and create a fence device, then wait for its first result on both nodes.",
-        .options = "disabled no-proof agent-validation group",
+        .options = "disabled no-proof agent-validation group no-default-ops",
         .examples =
             "stonith create vmfence fence_xvm pcmk_host_map=\"server1:Node1;server4:Node4\" op monitor interval=30s\n"
             "stonith create ilo fence_ilo5 ip=10.0.0.9 username=admin password=@/root/ilo.pw",

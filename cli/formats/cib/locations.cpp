@@ -2,9 +2,9 @@
 // The location constraints of a CIB, and their rules.
 
 #include <algorithm>
-#include <ctime>
 
 #include "cli/formats/cib/reading.hpp"
+#include "cli/words/arguments.hpp"
 #include "cli/words/exclusive.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
@@ -38,6 +38,10 @@ std::optional<Rule> read_cib_expression(CibReading& reading, const XmlElement& e
 }
 
 std::optional<Rule> read_cib_rule(CibReading& reading, const XmlElement& element) {
+  if (const XmlElement& date = element.child("date_expression"); !date.name.empty()) {
+    reading.note(Fate::unsupported, date, "duet has no dates in rules; only a ban or move can have a lifetime");
+    return std::nullopt;
+  }
   if (!reading.only(element, {"score", "score-attribute", "role", "boolean-op"}, {"expression", "rule"}) ||
       !reading.may_add(element.children.size())) {
     return std::nullopt;
@@ -50,16 +54,6 @@ std::optional<Rule> read_cib_rule(CibReading& reading, const XmlElement& element
   }
   if (rule.parts.empty()) return Rule{Rule::Kind::defined, {}, "#uname"};
   return rule.parts.size() == 1 ? rule.parts.front() : rule;
-}
-
-/// Parses a time as crm_resource writes it: "2026-01-31 12:00:00 +01:00", or with "Z".
-std::optional<std::int64_t> ban_end_ms(std::string text) {
-  std::ranges::replace(text, 'T', ' ');
-  std::tm parts{};
-  const char* rest = strptime(text.c_str(), "%Y-%m-%d %H:%M:%S %z", &parts);
-  if (rest == nullptr || *rest != '\0') return std::nullopt;
-  const std::int64_t offset = parts.tm_gmtoff;
-  return (timegm(&parts) - offset) * 1000;
 }
 
 void add_cib_location(CibReading& reading, const XmlElement& element, const std::string& node_name,
@@ -84,31 +78,45 @@ void add_cib_location(CibReading& reading, const XmlElement& element, const std:
   config.locations.push_back(std::move(constraint));
 }
 
-/// Imports the rule of a ban or move with a lifetime: "#uname eq NODE and date lt END". Returns false for other rules.
+/// The conditions that must all hold, however deep they are nested.
+void add_conditions(const XmlElement& element, std::vector<const XmlElement*>& conditions) {
+  const bool needs_all = element["boolean-op"] != "or" || element.children.size() == 1;
+  if (element.name != "rule" || element.children.empty() || !needs_all) return conditions.push_back(&element);
+  for (const XmlElement& child : element.children) add_conditions(child, conditions);
+}
+
+/// Leaves out a rule that has ended, and imports that of a ban or move with a lifetime: "#uname eq NODE and date lt
+/// END". Returns false for other rules.
 bool add_expiring_location(CibReading& reading, const XmlElement& rule, LocationConstraint constraint) {
-  const XmlElement& node = rule.child("expression");
-  const XmlElement& date = rule.child("date_expression");
-  const auto end = ban_end_ms(date["end"]);
-  if (rule.children.size() != 2 || rule["boolean-op"] == "or" || node["attribute"] != "#uname" ||
-      node["operation"] != "eq" || date["operation"] != "lt" || !end) {
-    return false;
-  }
-  if (*end <= reading.unix_ms) {
+  std::vector<const XmlElement*> conditions;
+  add_conditions(rule, conditions);
+  const auto date = std::ranges::find_if(conditions, [](const XmlElement* one) {
+    return one->name == "date_expression" && ((*one)["operation"] == "lt" || (*one)["operation"] == "in_range");
+  });
+  const auto lifetime = date == conditions.end() ? std::nullopt : lifetime_until((**date)["end"], reading.unix_ms);
+  if (!lifetime) return false;
+  if (*lifetime == Duration{0}) {
     reading.note(Fate::no_effect, rule, "it has expired, and is left out");
     return true;
   }
-  // Only bans and moves have a lifetime.
-  if (!is_ban_or_move(constraint.id)) return false;
-  constexpr std::int64_t longest_s = std::int64_t{365} * 24 * 3600;
-  constraint.lifetime = std::chrono::seconds{std::min((*end - reading.unix_ms) / 1000 + 1, longest_s)};
+  const XmlElement& node = date == conditions.begin() ? *conditions.back() : *conditions.front();
+  if (!is_ban_or_move(constraint.id) || conditions.size() != 2 || (*date)->attributes.contains("start") ||
+      node["attribute"] != "#uname" || node["operation"] != "eq") {
+    return false;
+  }
+  constraint.lifetime = *lifetime;
   add_cib_location(reading, rule, node["value"], std::move(constraint));
   return true;
 }
 
 void add_cib_location_rule(CibReading& reading, const XmlElement& element, const LocationConstraint& common) {
-  LocationRule item{common.id, common.resource, {}, Score::infinity(), element["score-attribute"]};
-  const auto role = element["role"].empty() ? common.role : cib_role(reading, element, "role");
-  const auto score = item.score_attribute.empty() ? cib_score(reading, element) : item.score;
+  // Pacemaker 3 turns <lifetime> into a rule around the constraint's own one, which keeps its score and role.
+  const bool is_wrapper =
+      !element.attributes.contains("score") && element["score-attribute"].empty() && !element.all("rule").empty();
+  const XmlElement& scored = is_wrapper ? element.child("rule") : element;
+  LocationRule item{common.id, common.resource, {}, Score::infinity(), scored["score-attribute"]};
+  const auto role = scored["role"].empty() ? common.role : cib_role(reading, scored, "role");
+  const auto score = item.score_attribute.empty() ? cib_score(reading, scored) : item.score;
   if (!role || !score) return;
   if (item.score_attribute.empty() &&
       add_expiring_location(reading, element, {common.id, common.resource, {}, *score, {}, *role})) {

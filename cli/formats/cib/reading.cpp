@@ -136,7 +136,8 @@ bool CibReading::is_too_large() const {
 
 std::optional<Score> cib_score(CibReading& reading, const XmlElement& element) {
   if (const auto score = Score::parse(element["score"])) return *score;
-  reading.note(Fate::unsupported, element, formatted("{} is not a score", cited(element["score"])));
+  const std::string& text = element["score"];
+  reading.note(Fate::unsupported, element, text.empty() ? "it has no score" : cited(text) + " is not a score");
   return std::nullopt;
 }
 

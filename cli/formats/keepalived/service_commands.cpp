@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "cli/formats/command_lines.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/escape.hpp"
@@ -113,16 +114,9 @@ std::string ServiceCommands::new_id(const std::string& wanted) {
 }
 
 void ServiceCommands::write(const Words& words) {
-  constexpr std::size_t width = 98;
-  std::string line = "duet";
-  for (const std::string& plain : words) {
-    const std::string word = shell_word(escape_line(plain));
-    // "meta" and "--group" stay with what follows them.
-    const std::size_t needed = word.size() + (word == "meta" || word == "--group" ? 20 : 0);
-    if (line.size() + 1 + needed > width) text_ += std::exchange(line, "   ") + " \\\n";
-    line += " " + word;
-  }
-  text_ += line + "\n";
+  std::string command = "duet";
+  for (const std::string& word : words) command += " " + shell_word(escape_line(word));
+  text_ += wrapped_command_text(command);
 }
 
 void ServiceCommands::create(const std::string& id, Words words, const Words& meta, const std::string& group) {

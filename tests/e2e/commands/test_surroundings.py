@@ -85,6 +85,18 @@ def test_exported_commands(c):
     expect(c.status("server1")["commit"] == before, "the same configuration made a commit")
 
 
+def test_export_of_awkward_values_under_sh(c):
+    """A line END in a value does not end the frame, so the shell runs none of the value's lines."""
+    c.ready("server1")
+    c.server1.write("/run/described.duet", "duet resource description VIP 'a\nEND\ntouch /run/spoilt\nb'\n")
+    c.duet("server1", "apply -f /run/described.duet")
+    before = c.status("server1")["commit"]
+    c.sh("server1", "duet export cmd >/run/all.duet && duet verify /run/all.duet && sh /run/all.duet && "
+                    "test ! -e /run/spoilt")
+    expect(c.status("server1")["commit"] == before, "the same configuration made a commit")
+    c.duet("server1", "resource meta VIP description=")
+
+
 def test_export_rebuilds_in_one_commit(c):
     """Run by sh, an export makes one commit, or none after an error. It reads its secrets from standard input."""
     c.ready("server1")

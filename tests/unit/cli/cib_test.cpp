@@ -147,6 +147,27 @@ TEST_CASE("cib: rules, and bans that expire", "[cli][cib]") {
   CHECK_THAT(join(cib.texts(Fate::no_effect), "\n"), Catch::Contains("it has expired"));
 }
 
+TEST_CASE("cib: a lifetime that Pacemaker 3 has made a rule", "[cli][cib]") {
+  const auto upgraded = [](const std::string& id, const std::string& lifetime) {
+    return imported(with_constraints(
+        "<rsc_location id='" + id +
+        "' rsc='a'><rule boolean-op='and'><rule score='-INFINITY'>"
+        "<expression attribute='#uname' operation='eq' value='server4'/></rule><rule score='INFINITY'>" +
+        lifetime + "</rule></rule></rsc_location>"));
+  };
+  const std::string in_an_hour = "<date_expression operation='lt' end='1970-01-12 15:46:39 +01:00'/>";
+  CHECK(upgraded("cli-ban-a", in_an_hour).config.locations ==
+        std::vector<LocationConstraint>{{"cli-ban-a", "a", NodeId{2}, Score::minus_infinity(), 1h}});
+  const Cib ended = upgraded("l", "<date_expression operation='lt' end='1970-01-02 00:00:00Z'/>");
+  CHECK(ended.texts(Fate::unsupported).empty());
+  CHECK_THAT(join(ended.texts(Fate::no_effect), "\n"), Catch::Contains("it has expired"));
+  CHECK(upgraded("l", "<expression attribute='rack' operation='defined'/>").config.rules ==
+        std::vector<LocationRule>{{"l", "a", "#uname eq server4 and defined rack", Score::minus_infinity()}});
+  CHECK(
+      upgraded("l", in_an_hour).texts(Fate::unsupported) ==
+      std::vector<std::string>{"date_expression: duet has no dates in rules; only a ban or move can have a lifetime"});
+}
+
 TEST_CASE("cib: fence devices leave their clones, and levels and alerts carry over", "[cli][cib]") {
   const Cib cib = imported(
       "<resources><clone id='all'><primitive id='plug' class='stonith' type='fence_xvm'/></clone></resources>"

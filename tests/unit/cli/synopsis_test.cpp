@@ -97,6 +97,8 @@ resource create new ocf::heartbeat:Dummy --group hagroup --before VIP --no-defau
 resource create new Dummy group hagroup after VIP --agent-validation
 resource update VIP nic=eth1 op monitor interval=20s meta priority=1
 resource meta VIP priority=2
+resource description VIP address
+cib element description vmfence host
 resource delete haproxy
 resource remove haproxy --no-stop
 resource enable VIP
@@ -257,6 +259,7 @@ constraint location VIP prefers server1
 constraint location VIP prefers server1=100 server4=50
 constraint location VIP avoids server4=INFINITY
 constraint location add mine VIP server1 100
+constraint rule add location-VIP score=5 defined rack
 constraint location add mine VIP server1 score=100
 constraint location config
 constraint location config resources VIP
