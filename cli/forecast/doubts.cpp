@@ -7,6 +7,7 @@
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
+#include "core/health/file_reports.hpp"
 #include "core/health/serving.hpp"
 #include "core/health/status_parts.hpp"
 #include "core/model/config/known_agents.hpp"
@@ -111,6 +112,12 @@ class Doubts {
     }
     const bool arrives = step.action == Action::promote || (step.starts() && !runs_on(step.resource, step.node));
     if (!arrives || nodes.size() != 2) return;
+    for (const Finding& lag : lagging_files(now_)) {
+      if (lag.node != now_.effective.node_name(step.node) || !serves_through(after_, step.resource, lag.subject))
+        continue;
+      // A service that runs nowhere is better off with the old file.
+      add(lag.text, Check::readiness, serving_nodes(now_, step.resource).empty() ? Weight::doubt : Weight::outage);
+    }
     // The health reports a differing file only after two minutes, but a move uses the target's copy immediately.
     for (const FileDigest& file : differing_files(report(nodes[0]), report(nodes[1]))) {
       if (!file.name.empty() && serves_through(after_, step.resource, file.resource))

@@ -117,6 +117,7 @@ DUET_MESSAGE(ReadinessSubject) {
 DUET_MESSAGE(ExamineReadiness) {
   DUET_FIELD(round);
   DUET_FIELD(subjects, as::List{limits::resources});
+  DUET_FIELD(peer);
 }
 
 DUET_MESSAGE(ManagedUnit) {

@@ -6,6 +6,7 @@
 
 #include "core/base/limits.hpp"
 #include "core/codec/admin_wire.hpp"
+#include "core/codec/state_wire.hpp"
 #include "core/message/machine.hpp"
 
 namespace duet::v1 {
@@ -13,11 +14,6 @@ namespace duet::v1 {
 namespace {
 
 constexpr std::size_t change_digits = 32;
-
-void take_file_name(Check& check, const char* field, const std::string& wire, std::string& out) {
-  if (!is_file_name(wire)) return check.refuse(field, wire, "the name of a covered file");
-  out = wire;
-}
 
 template <Pass pass>
 void describe_listed_files([[maybe_unused]] auto& check, auto& wire, auto& value) {
@@ -123,19 +119,21 @@ DUET_MESSAGE(RolloutDoubt) {
   DUET_FIELD(text, as::Text{});
   DUET_FIELD(untested, as::or_empty(as::id));
   DUET_FIELD(resource, as::or_empty(as::id));
+  DUET_FIELD(awaits_peer);
 }
 
 DUET_SECRET_MESSAGE(ChangeFile) {
-  DUET_FIELD(step, as::Choice{FileStep::supply});
+  DUET_FIELD(step, as::Choice{FileStep::note_lag});
   DUET_FIELD(change, as::change);
   describe_listed_files<pass>(check, wire, value);
   DUET_FIELD(guarded, as::List{limits::resources}, as::id);
+  DUET_FIELD(lag, as::Choice{Lag::conflict});
 }
 
 DUET_SECRET_MESSAGE(RollOutFile) {
   describe_listed_files<pass>(check, wire, value);
   DUET_FIELD(first, as::name);
-  DUET_FIELD(last, as::name);
+  DUET_FIELD(last, as::or_empty(as::name));
   DUET_FIELD(dry_run);
   DUET_FIELD(needs_evidence);
   DUET_FIELD(is_strict);

@@ -4,6 +4,7 @@
 
 #include "core/base/limits.hpp"
 #include "core/codec/facts_in_text.hpp"
+#include "core/model/config/covered_files.hpp"
 
 namespace duet::v1 {
 
@@ -176,12 +177,32 @@ DUET_MESSAGE(FileDigest) {
   DUET_FIELD(digest, as::digest);
 }
 
+DUET_MESSAGE(RolledOutFile) {
+  DUET_FIELD(resource, as::id);
+  DUET_FIELD(name, as::Word{take_file_name});
+  DUET_FIELD(digest, as::or_empty(as::digest));
+  DUET_FIELD(lag, as::Choice{Lag::conflict});
+}
+
+DUET_MESSAGE(ExpiringCertificate) {
+  DUET_FIELD(resource, as::id);
+  DUET_FIELD(path, as::Text{duet::ServiceNote::text_length});
+  DUET_FIELD(expires_ms, as::WallTime{});
+}
+
+void take_file_name(Check& check, const char* field, const std::string& wire, std::string& out) {
+  if (!is_file_name(wire)) return check.refuse(field, wire, "the name of a covered file");
+  out = wire;
+}
+
 DUET_MESSAGE(Readiness) {
   DUET_FIELD(round);
   DUET_FIELD(faults, as::List{duet::Readiness::faults_max});
   DUET_FIELD(listeners, as::List{duet::Readiness::listeners_max});
   DUET_FIELD(files, as::List{duet::Readiness::files_max});
   DUET_FIELD(tests, as::List{duet::Readiness::tests_max});
+  DUET_FIELD(rolled_out, as::List{duet::Readiness::rolled_out_max});
+  DUET_FIELD(expiring, as::List{duet::Readiness::expiring_max});
 }
 
 DUET_MESSAGE(DlmRequest) {

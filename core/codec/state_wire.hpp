@@ -18,12 +18,16 @@ DUET_DECLARE_MESSAGE(Evidence);
 DUET_DECLARE_MESSAGE(FenceEvent);
 DUET_DECLARE_MESSAGE(DeviceSeen);
 DUET_DECLARE_MESSAGE(SbdReport);
+DUET_DECLARE_MESSAGE(Readiness);
 DUET_DECLARE_MESSAGE(Fitness);
 DUET_DECLARE_MESSAGE(ClusterState);
 DUET_DECLARE_MESSAGE(MoveReason);
 DUET_DECLARE_MESSAGE(MoveRecord);
 DUET_DECLARE_MESSAGE(NodeLoss);
 DUET_DECLARE_MESSAGE(OutageRecord);
+
+/// The rule for as::Word of is_file_name().
+void take_file_name(Check& check, const char* field, const std::string& wire, std::string& out);
 
 namespace as {
 /// An operation id that must be one (sequence not 0, giver not 0).

@@ -3,5 +3,5 @@
 duet_library(health LAYER 5
   SOURCES agent_reports.cpp clones.cpp serving.cpp shared_ports.cpp slow_stops.cpp status_health.cpp status_items.cpp
           person_needed.cpp status_model.cpp
-          script_reports.cpp
+          file_reports.cpp script_reports.cpp
   DEPENDS base model message policy)

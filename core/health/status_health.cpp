@@ -10,6 +10,7 @@
 #include "core/base/format.hpp"
 #include "core/health/agent_reports.hpp"
 #include "core/health/clones.hpp"
+#include "core/health/file_reports.hpp"
 #include "core/health/person_needed.hpp"
 #include "core/health/script_reports.hpp"
 #include "core/health/serving.hpp"
@@ -90,6 +91,9 @@ class Judge {
     add_all(agent_reports(view_));
     add_all(script_reports(view_));
     barred();
+    for (const Finding& lag : lagging_files(view_)) {
+      if (!std::ranges::contains(model_.reasons, lag.text, &Finding::text)) add(lag);  // both nodes report a conflict
+    }
     add_all(unready_reasons(view_));
     for (const AdminRequest& request : view_.overrides) {
       add({Code::emergency_override, Severity::warning, "", view_.node_name,
@@ -102,6 +106,7 @@ class Judge {
     if (view_.committed.unconfirmed) unconfirmed(*view_.committed.unconfirmed);
     // Any other reason would be told again by this one, which also costs two more plans.
     if (model_.reasons.empty()) add_all(uncovered_reasons(view_));
+    add_all(expiring_certificates(view_));  // they last for days, and must hide no other reason
     finish();
   }
 

@@ -97,6 +97,8 @@ struct RelyOnSbd {
 struct ExamineReadiness {
   std::uint32_t round = 0;  ///< for the report
   std::vector<ReadinessSubject> subjects;
+  /// The other node's `files` and `rolled_out`. Absent while it is not in the cluster, and if no node has any.
+  std::optional<Readiness> peer = {};
   friend bool operator==(const ExamineReadiness&, const ExamineReadiness&) = default;
 };
 struct ManagedUnit {

@@ -14,12 +14,14 @@
 #include "core/base/time.hpp"
 #include "core/message/planned_job.hpp"
 #include "core/model/ids.hpp"
+#include "core/model/state/fitness.hpp"
 
 namespace duet {
 
 /// Files in /run/duet that duet-execd writes for duet-admind, which would start duet-execd by asking.
 inline constexpr const char* tickled_addresses_file = "tickled-addresses";    ///< one address per line
 inline constexpr const char* unfinished_rollout_file = "unfinished-rollout";  ///< "CHANGE SHA256 NAME..."
+inline constexpr const char* owed_files_file = "owed-files";                  ///< see platform/listed/rolled_out.hpp
 
 /// The size of all files of a roll-out, and the largest part of a report. A frame between the nodes has 1 MiB.
 inline constexpr std::size_t transfer_size_max = 512UL * 1024;
@@ -89,7 +91,13 @@ enum class FileStep : std::uint8_t {
   keep,
   restore,
   supply,  ///< writes one file at once, without test and reload; only on a node that manages no resource yet
+  // For a roll-out while the other node is away (docs/adr/0061-catching-up.md).
+  owe,        ///< keeps the files that have passed `install_first`, and records their content for the other node
+  read_owed,  ///< the reply has the recorded content of one file
+  note_lag,   ///< why the other node still lacks the content of this change; Lag::none drops the record
 };
+/// In `test`: no installation follows, so another roll-out is not disturbed. In `owe`: whichever is unfinished.
+inline constexpr const char* no_change = "00000000000000000000000000000000";
 /// One of the files that are rolled out together, such as a certificate and its key.
 struct ListedContent {
   static constexpr std::size_t files_max = 4;
@@ -100,13 +108,15 @@ struct ListedContent {
 struct RolloutDoubt {
   static constexpr std::size_t doubts_max = 32;
   std::string text;
-  ObjectId untested = {};  ///< if set, the other node's test or trial of this resource removes the doubt
-  ObjectId resource = {};  ///< the service; empty: it may be any that reads the files
+  ObjectId untested = {};    ///< if set, the other node's test or trial of this resource removes the doubt
+  ObjectId resource = {};    ///< the service; empty: it may be any that reads the files
+  bool awaits_peer = false;  ///< the other node has a test for it, which that node also runs when it catches up
 };
 [[nodiscard]] inline auto stopped_at(const std::string& doubt) {
   return fail(Errc::dangerous, "the roll-out has stopped at a doubt", doubt, "repair that first");
 }
 /// The reply has the digest of the files in force, empty for one that is missing, and a line for people as its content.
+/// After `drop` its survey has a place for each file, with the path on that node.
 struct ChangeFile {
   FileStep step{};
   std::string change;       ///< id: 32 hexadecimal digits
@@ -115,13 +125,14 @@ struct ChangeFile {
   std::vector<ListedContent> more = {};
   /// For `install_last`: a doubt about one of these resources restores the old files, and is Errc::dangerous.
   std::vector<ObjectId> guarded = {};
+  Lag lag = Lag::none;  ///< for `note_lag`
 };
 /// `duet rollout`. One that stops at a doubt ends with the old files, and with Errc::dangerous.
 struct RollOutFile {
   std::string name;
   SecretText content;
   std::string first;  ///< the node on which the service tries the file first
-  std::string last;
+  std::string last;   ///< empty: the other node is away, and catches up later
   bool dry_run = false;
   std::vector<ListedContent> more = {};
   bool needs_evidence = false;         ///< stop at a doubt about content that neither node has yet

@@ -143,6 +143,8 @@ RequestTraits traits(const ControlReboot& control) {
 }
 RequestTraits traits(const ChangeFile& order) {
   if (order.step == FileStep::supply) return {"accept the file " + order.name, Logged::everywhere, file_limit};
+  if (order.step == FileStep::owe) return {"keep a roll-out for the other node", Logged::everywhere, file_step_limit};
+  if (order.step > FileStep::owe) return {"use the record of " + order.name, Logged::never, file_step_limit};
   const bool installs = order.step == FileStep::install_first || order.step == FileStep::install_last;
   const char* verb = installs ? "install a new " : "examine ";
   if (order.step == FileStep::keep) verb = "keep the new ";

@@ -13,9 +13,9 @@ duet_library(admind_parts LAYER 7
           facts/ring_facts.cpp facts/unit_facts.cpp
           setup/agent_secrets.cpp setup/change_corosync.cpp setup/changes.cpp setup/control_nodes.cpp
           setup/corosync_transition.cpp setup/newcomer.cpp setup/peer_supply.cpp setup/set_up_cluster.cpp
-          jobs/job_board.cpp jobs/reboot_desk.cpp jobs/reboot_run.cpp jobs/roll_out.cpp
+          jobs/catch_up.cpp jobs/job_board.cpp jobs/reboot_desk.cpp jobs/reboot_run.cpp jobs/roll_out.cpp
   DEPENDS agentapi base clock codec corosync follow ipc log loop message model net nodename process service setup tls
-          health units
+          health listed units
   LINKS Threads::Threads)
 target_include_directories(duet_admind_parts PUBLIC "${PROJECT_BINARY_DIR}/generated")
 duet_program(duet-admind DESTINATION sbin SOURCES main.cpp DEPENDS admind_parts log)

@@ -44,10 +44,8 @@ SetupResult pass_on(Nodes& nodes, const OnNode<Request>& wanted, Keep keep) {
 SetupResult roll_out_as_job(const Tools& tools, const RollOutFile& wanted) {
   const auto work = [&] { return roll_out(tools.nodes, tools.progress, wanted); };
   if (wanted.dry_run) return run_within_job(tools.nodes, "", work);
-  std::string names;
-  for (const ListedContent& file : listed_contents(wanted))
-    names += (names.empty() ? "" : " and ") + file.name.substr(file.name.rfind('/') + 1);
-  return run_as_job(tools.nodes, {PlannedJob::Kind::rollout, "roll-out of " + names}, work);
+  return run_as_job(tools.nodes, {PlannedJob::Kind::rollout, "roll-out of " + base_names(listed_contents(wanted))},
+                    work);
 }
 
 SetupResult supply_file(const Tools& tools, const SupplyFile& file) {

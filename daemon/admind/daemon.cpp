@@ -8,10 +8,12 @@
 
 #include "core/setup/host_change.hpp"
 #include "daemon/admind/facts/facts.hpp"
+#include "daemon/admind/jobs/catch_up.hpp"
 #include "daemon/admind/jobs/roll_out.hpp"
 #include "daemon/admind/setup/corosync_transition.hpp"
 #include "daemon/admind/setup/peer_supply.hpp"
 #include "daemon/admind/transport/connected_nodes.hpp"
+#include "platform/clock/clock.hpp"
 #include "platform/ipc/listen.hpp"
 #include "platform/log/log.hpp"
 #include "platform/loop/worker_pool.hpp"
@@ -101,7 +103,12 @@ Daemon::Daemon(std::unique_ptr<Loop> loop, const Options& options, tls::Identity
                       [this](const std::string& marker) {
                         ConnectedNodes nodes = own_nodes();
                         return finish_rollout(nodes, marker);
-                      }} {}
+                      }},
+      deliver_files_{*loop_, beside_executor(options, owed_files_file), "bring the other node's files up to date yet",
+                     [this, delivery = CatchUp{}](const std::string& owed) mutable {
+                       ConnectedNodes nodes = own_nodes();
+                       return delivery.run(nodes, owed, boot_now());
+                     }} {}
 
 ConnectedNodes Daemon::own_nodes() {
   return {identity_, *memory_, local_, "duet-admind@" + local_node_name()};
@@ -199,8 +206,7 @@ void Daemon::supply() {
     loop_->post([this, announce, done = supply_peer(nodes, machine_, changes_, local_.secrets(), announce)] {
       if (done) return supply_fault_.clear();
       const Error& error = done.error();
-      const bool away =
-          error.code == Errc::timeout || error.code == Errc::not_running || error.code == Errc::disconnected;
+      const bool away = is_away(error);
       if (!away && std::exchange(supply_fault_, error.what) != error.what) {
         log::write(log::Level::warning, "cannot give the other node its secrets and fence key yet: " + error.what);
       }

@@ -71,6 +71,7 @@ class Daemon {
   Timer jobs_{*loop_, [this] { keep_up_jobs(); }};
   Errand share_clients_;
   Errand finish_rollout_;
+  Errand deliver_files_;
   bool duetd_runs_ = false;
   bool announce_ = false;     ///< of the next supply()
   std::string supply_fault_;  ///< the one that was logged last

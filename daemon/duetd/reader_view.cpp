@@ -151,6 +151,7 @@ ClusterView without_parameters(ClusterView view) {
     if (!node.fitness.readiness) continue;
     for (ServiceNote& fault : node.fitness.readiness->faults) fault.quote.clear();
     node.fitness.readiness->files.clear();  // a digest would confirm a guess of a key
+    for (RolledOutFile& file : node.fitness.readiness->rolled_out) file.digest.clear();
   }
   view.committed.config = view.effective;  // equal configurations are sent only once
   view.committed.hash.clear();

@@ -189,7 +189,8 @@ examples, add *--help* to a command.
 	Test _FILE_ on both nodes, put it in the place of _NAME_, and reload the service. If the service then fails, the old
 	file is put back. _NAME_ is a path, the base name of one file, or a name from /etc/duet/readiness.conf. Root on each
 	node must have consented, or have marked the file as *replaceable* there. A path that does not exist is added with
-	mode 0600, and joins the resource's *ready-files*. With *--dry-run*, only test it. Up to four files, such as a
+	mode 0600, with its directories. The nodes compare the file from then on. The command waits for a planned job. A node
+	that is away catches up when it is back. With *--dry-run*, only test it. Up to four files, such as a
 	certificate and its key, change together. A doubt about the new content ends the
 	command with 107 and the old files, unless *--force* is given. It is only a warning for a service that is down, and, without
 	*--safe*, for a copy of one node's present file. See /usr/share/doc/duet/planned-work.md.

@@ -152,6 +152,8 @@ namespace {
 /// Reads a listed file or tree within the limits of one entry.
 class ListedTree {
  public:
+  explicit ListedTree(const FileVisitor& visit) : visit_{visit} {}
+
   Result<std::string> read(const std::filesystem::path& path, int depth) {
     const auto real = DUET_TRY(follow_roots_links(path));
     const auto opened = DUET_TRY(open_without_links(real));
@@ -160,6 +162,7 @@ class ListedTree {
     if (depth > 0 && std::filesystem::is_other(descriptor, error)) return "";  // a socket has only its name
     if (!std::filesystem::is_directory(descriptor, error)) {
       auto content = read_without_links(real);
+      if (content && visit_) visit_(path, *content);
       bytes_ += content ? content->size() : 0;
       return bytes_ > listed_file_max ? too_large(path) : content;
     }
@@ -189,14 +192,15 @@ class ListedTree {
     return fail(Errc::limit, "a listed directory exceeds 1,000 entries, 8 levels or 16 MiB at " + path.string());
   }
 
+  const FileVisitor& visit_;
   std::size_t entries_ = 0;
   std::size_t bytes_ = 0;
 };
 
 }  // namespace
 
-Result<std::string> read_listed(const std::string& path) {
-  return ListedTree{}.read(path, 0);
+Result<std::string> read_listed(const std::string& path, const FileVisitor& visit) {
+  return ListedTree{visit}.read(path, 0);
 }
 
 Result<ReadinessList> parse_readiness_list(std::string_view text) {

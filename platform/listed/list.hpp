@@ -4,6 +4,7 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -46,9 +47,11 @@ struct ReadinessList {
 [[nodiscard]] Result<std::string> read_roots_file(const std::string& path);
 /// Resolves the links of a path, provided that only root can have chosen where they lead.
 [[nodiscard]] Result<std::filesystem::path> follow_roots_links(const std::filesystem::path& path);
+using FileVisitor = std::function<void(const std::string& path, std::string_view content)>;
 /// What the nodes compare of a listed path: a file's content, or the names and digests of a directory's entries. Links
 /// are followed if every directory on the way to link and target is root's alone. Errors: as read_without_links().
-[[nodiscard]] Result<std::string> read_listed(const std::string& path);
+/// `visit` gets each regular file.
+[[nodiscard]] Result<std::string> read_listed(const std::string& path, const FileVisitor& visit = {});
 /// Reads a regular file of at most 16 MiB. No part of the path may be a symbolic link, or a user who can write to a
 /// directory on the path could choose what root reads. Errors: not_found, not_permitted, limit, backend.
 [[nodiscard]] Result<std::string> read_without_links(const std::string& path);

@@ -43,8 +43,13 @@ struct Lack {
 
 class NewcomerSupply {
  public:
-  NewcomerSupply(Shell& shell, const ClusterConfig& config, std::string node, NodeSurvey own, NodeSurvey theirs)
-      : shell_{shell}, config_{config}, node_{std::move(node)}, own_{std::move(own)}, theirs_{std::move(theirs)} {}
+  NewcomerSupply(Shell& shell, const ClusterView& view, std::string node, NodeSurvey own, NodeSurvey theirs)
+      : shell_{shell},
+        config_{view.effective},
+        rolled_out_{view.state.node(view.self).fitness.readiness.value_or(Readiness{}).rolled_out},
+        node_{std::move(node)},
+        own_{std::move(own)},
+        theirs_{std::move(theirs)} {}
 
   void run() {
     const std::set<std::string> keys = keys_of_devices(config_);
@@ -69,9 +74,11 @@ class NewcomerSupply {
 
  private:
   [[nodiscard]] bool is_compared(const std::string& path) const {
-    return std::ranges::any_of(config_.primitives, [&](const Primitive& one) {
-      return !ready_file_for(own_.places, one.agent, one.meta, path).empty();
-    });
+    const auto covers = [&](const RolledOutFile& one) { return lies_in(path, path_of_name(own_.places, one.name)); };
+    return std::ranges::any_of(rolled_out_, covers) ||
+           std::ranges::any_of(config_.primitives, [&](const Primitive& one) {
+             return !ready_file_for(own_.places, one.agent, one.meta, path).empty();
+           });
   }
 
   /// The directory of a server that the cluster does not manage is left alone.
@@ -164,6 +171,7 @@ class NewcomerSupply {
 
   Shell& shell_;
   const ClusterConfig& config_;
+  std::vector<RolledOutFile> rolled_out_;
   std::string node_;
   NodeSurvey own_;
   NodeSurvey theirs_;
@@ -176,10 +184,11 @@ class NewcomerSupply {
 void supply_newcomer(Shell& shell, const std::string& node) {
   const auto view = shell.view();
   if (!view || !shell.machine().file_root) return;
-  const ClusterConfig config = (*view)->effective;
-  auto own = survey_of(shell, config.node_name((*view)->self));
+  const ClusterView now = **view;
+  const ClusterConfig& config = now.effective;
+  auto own = survey_of(shell, config.node_name(now.self));
   auto theirs = own ? survey_of(shell, node) : own;
-  if (theirs) return NewcomerSupply{shell, config, node, std::move(*own), std::move(*theirs)}.run();
+  if (theirs) return NewcomerSupply{shell, now, node, std::move(*own), std::move(*theirs)}.run();
   std::string files = "the services' files";
   for (const std::string& path : keys_of_devices(config)) files += ", " + escape_line(path, 200);
   shell.warn(formatted("{} has got no further files: {}", node, theirs.error().what),

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// rollout: has duet-admind replace a service's files on both nodes.
+// rollout: has duet-admind replace a service's files on both nodes, or on this one while the other is away.
 
 #include <algorithm>
+#include <array>
+#include <optional>
 #include <ranges>
 #include <set>
+#include <utility>
 
 #include "cli/change/guard/examination.hpp"
 #include "cli/change/guard/guard.hpp"
@@ -17,8 +20,10 @@
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
 #include "core/doctor/doctor.hpp"
+#include "core/health/file_reports.hpp"
 #include "core/health/serving.hpp"
 #include "core/health/status_model.hpp"
+#include "core/model/options/service_check.hpp"
 #include "platform/process/read_file.hpp"
 #include "platform/process/replaced_files.hpp"
 
@@ -28,6 +33,11 @@ namespace {
 
 constexpr Duration move_patience = 60s;
 constexpr Duration restart_patience = 5s;  ///< for a duet-admind that has ended in the middle of the job
+constexpr Duration loss_patience = 15s;    ///< for the cluster to notice that the other node has gone
+constexpr Duration report_patience = 5s;
+/// Nobody repeats the hook of a renewal, so the command does. Together the pauses outlast the end of a broken roll-out.
+constexpr int attempts_max = 8;
+constexpr Duration attempt_pause = 2s;
 
 /// The node on which the service tries the file: the one that runs it, or the less busy one if both do.
 NodeId trial_node(const ClusterView& view, const RolloutTarget& target) {
@@ -99,7 +109,7 @@ Outcome<std::vector<RolloutTarget>> find_targets(Shell& shell, const ClusterView
   }
   if (std::ranges::none_of(targets, [](const auto& one) { return !one.path.empty(); })) return targets;
   for (const Node& node : view.effective.nodes) {
-    if (node.id == view.self) continue;
+    if (node.id == view.self || !std::ranges::contains(view.state.joined(), node.id)) continue;
     const auto theirs = DUET_TRY(survey_of(shell, node.name));
     for (std::size_t index = 0; index < targets.size(); ++index) {
       DUET_TRY(check_same_file(*own, theirs, node.name, targets[index], arguments[2 * index]));
@@ -192,46 +202,134 @@ void await_health(Shell& shell, const Invocation& call, const Failure& ended) {
   static_cast<void>(renew_readiness(shell, call));
 }
 
+/// The boots of the nodes that are in the cluster and stay there.
+std::vector<BootId> staying_boots(const ClusterView& view) {
+  std::vector<BootId> boots;
+  for (const NodeId node : view.state.joined()) {
+    if (!view.state.node(node).leaving) boots.push_back(view.state.node(node).incarnation.boot);
+  }
+  return boots;
+}
+
+/// Waits for a running job, which ends or expires, and then for a node that joins, leaves or catches up.
+void await_turn(Shell& shell) {
+  std::string told;
+  for (Outcome<void> idle; !(idle = refuse_beside_job(shell)); shell.forget_view()) {
+    if (std::exchange(told, idle.error().what) != idle.error().what) shell.note(formatted("Waiting: {}.\n", told));
+    shell.machine().sleep(500ms);
+  }
+  const auto is_in_transit = [](const auto& entry) {
+    const NodeState& node = entry.second;
+    if (node.membership != Membership::joined) return node.membership == Membership::present;
+    return node.leaving || (node.fitness.readiness && node.fitness.readiness->round == 0);
+  };
+  auto view = shell.view();
+  for (Waiting wait{shell, move_patience}; view && wait.again(); view = shell.refresh(1s)) {
+    if (!is_catching_up(**view) && std::ranges::none_of((*view)->state.nodes, is_in_transit)) return;
+  }
+}
+
+/// Whether the failure says nothing about the files. `before`: the staying_boots() at the beginning of the attempt.
+bool is_worth_repeating(Shell& shell, const Failure& ended, const std::vector<BootId>& before) {
+  if (std::ranges::contains(std::array{Exit::busy, Exit::not_running, Exit::disconnected, Exit::timeout}, ended.code))
+    return true;
+  if (ended.code != Exit::unknown_result && ended.code != Exit::dangerous) return false;
+  for (Waiting wait{shell, ended.code == Exit::dangerous ? 0s : loss_patience, 200ms}; wait.again();) {
+    const auto view = shell.refresh(0s);
+    if (!view || staying_boots(**view) != before) return view.has_value();
+  }
+  return false;
+}
+
+void warn_of_unchecked(Shell& shell, const ClusterConfig& config, const std::vector<ObjectId>& serving) {
+  for (const Primitive& one : config.primitives) {
+    if (!std::ranges::contains(serving, one.id) || !one.agent.may_be_unit() || has_check(one.meta)) continue;
+    shell.warn(one.id + " has no check: the trial shows only that it reloads and stays active, not what it answers",
+               formatted("duet resource meta {} check-url=URL", one.id));
+  }
+}
+
+class RolloutCommand {
+ public:
+  RolloutCommand(Shell& shell, const Invocation& call) : shell_{shell}, call_{call} {}
+
+  Outcome<Exit> run() {
+    std::optional<Failure> first;  // it tells which files the nodes were left with
+    for (int attempts = 1;; ++attempts) {
+      await_turn(shell_);
+      const std::vector<BootId> before = staying_boots(*DUET_TRY(shell_.view()));
+      const auto result = attempt();
+      if (result) return call_.has("dry-run") ? only_shown(shell_, "") : ordered(shell_, *result);
+      const bool repeats = is_worth_repeating(shell_, result.error(), before);
+      shell_.forget_view();
+      if (repeats && !refuse_beside_job(shell_)) --attempts;  // another command was quicker
+      if (!first || !repeats) first = result.error();
+      if (!repeats || attempts >= attempts_max) break;
+      shell_.note(formatted("Trying again, because {}.\n", result.error().what));
+      shell_.machine().sleep(attempt_pause);
+      shell_.forget_view();
+    }
+    if (!files_.empty() && !call_.has("dry-run")) await_health(shell_, call_, *first);
+    return failure(*first);
+  }
+
+ private:
+  Outcome<SetupResult> attempt() {
+    const ClusterView* view = DUET_TRY(shell_.view());
+    const auto own = survey_of(shell_, view->effective.node_name(view->self));
+    const auto named = DUET_TRY(find_target(own, view->effective, call_.args[0]));
+    DUET_TRY(view_after_move(shell_, named));
+    static_cast<void>(renew_readiness(shell_, call_));  // so that both nodes know a ready-files that was just set
+    const ClusterView now = *DUET_TRY(shell_.view());
+    std::vector<NodeId> others = now.state.joined();
+    if (!std::ranges::contains(others, now.self))
+      return failure({.what = "this node is not in the cluster", .fix = "duet status"});
+    const NodeId first = others.size() == 1 ? now.self : trial_node(now, named);
+    std::erase(others, first);
+    const bool is_new = files_.empty();
+    if (is_new) arguments_ = DUET_TRY(call_.has("back") ? arguments_to_go_back(shell_, own, named.name) : call_.args);
+    const auto targets = DUET_TRY(find_targets(shell_, now, own, arguments_));
+    const std::vector<ObjectId> serving = serving_users(shell_, now, targets);
+    if (is_new) {
+      auto files = DUET_TRY(read_drafts(targets, arguments_));
+      DUET_TRY(judge(shell_, call_, call_.has("back") ? Objections{} : empty_drafts(files, arguments_)));
+      files_ = std::move(files);
+      warn_of_unchecked(shell_, now.effective, serving);
+    }
+    auto result = order_under_guard(shell_, call_,
+                                    {.name = files_.front().name,
+                                     .content = files_.front().content,
+                                     .first = now.effective.node_name(first),
+                                     .last = others.empty() ? "" : now.effective.node_name(others.front()),
+                                     .dry_run = call_.has("dry-run"),
+                                     .more = {files_.begin() + 1, files_.end()},
+                                     .serving = serving});
+    if (result && others.empty() && !call_.has("dry-run")) await_lag();
+    return result;
+  }
+
+  /// The status that follows must know that the other node is behind.
+  void await_lag() {
+    for (Waiting wait{shell_, report_patience, 50ms}; wait.again();) {
+      const auto view = shell_.refresh(0s);
+      if (!view || !lagging_files(**view).empty()) return;
+    }
+  }
+
+  Shell& shell_;
+  const Invocation& call_;
+  std::vector<std::string> arguments_;
+  std::vector<ListedContent> files_;  ///< read only once: a draft may be a pipe, and --back must not undo itself
+};
+
 }  // namespace
 
 Outcome<Exit> rollout(Shell& shell, const Invocation& call) {
-  DUET_TRY(refuse_beside_job(shell));
   const bool goes_back = call.has("back");
   if (goes_back ? call.args.size() != 1 : call.args.size() % 2 != 0)
     return usage_failure(goes_back ? "--back takes one NAME and no FILE" : "each NAME needs a FILE",
                          "duet rollout NAME FILE [NAME FILE]..., or: duet rollout NAME --back");
-  auto view = shell.view();
-  DUET_TRY(view);
-  const auto own = survey_of(shell, (*view)->effective.node_name((*view)->self));
-  const auto named = DUET_TRY(find_target(own, (*view)->effective, call.args[0]));
-  view = view_after_move(shell, named);
-  DUET_TRY(view);
-  const std::vector<NodeId> nodes = (*view)->state.joined();
-  if (nodes.size() != 2) {
-    return failure({.what = "a roll-out needs both nodes in the cluster",
-                    .why = "their files would differ afterwards",
-                    .fix = "duet status"});
-  }
-  const NodeId first = trial_node(**view, named);
-  static_cast<void>(renew_readiness(shell, call));  // so that both nodes know a ready-files that was just set
-  if (view = shell.view(); !view) return std::unexpected(view.error());
-  const auto arguments = DUET_TRY(goes_back ? arguments_to_go_back(shell, own, named.name) : call.args);
-  const auto targets = DUET_TRY(find_targets(shell, **view, own, arguments));
-  const auto files = DUET_TRY(read_drafts(targets, arguments));
-  DUET_TRY(judge(shell, call, goes_back ? Objections{} : empty_drafts(files, arguments)));
-  const auto result = order_under_guard(shell, call,
-                                        {.name = files.front().name,
-                                         .content = files.front().content,
-                                         .first = (*view)->effective.node_name(first),
-                                         .last = (*view)->effective.node_name(nodes[nodes[0] == first ? 1 : 0]),
-                                         .dry_run = call.has("dry-run"),
-                                         .more = {files.begin() + 1, files.end()},
-                                         .serving = serving_users(shell, **view, targets)});
-  if (!result && !call.has("dry-run")) await_health(shell, call, result.error());
-  if (!result) return std::unexpected(result.error());
-  if (call.has("dry-run")) return only_shown(shell, "");
-  if (own) compare_added_files(shell, *own, targets);
-  return ordered(shell, *result);
+  return RolloutCommand{shell, call}.run();
 }
 
 }  // namespace duet::cli

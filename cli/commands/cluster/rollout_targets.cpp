@@ -6,7 +6,6 @@
 #include <filesystem>
 #include <set>
 
-#include "cli/commands/tables/table.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
@@ -149,35 +148,6 @@ Outcome<void> check_same_file(const NodeSurvey& own, const NodeSurvey& theirs, c
                   .why = formatted("that is what the name {} stands for there", cited(target.name)),
                   .fix = has_lines ? "if that is intended, name the line of readiness.conf: " + target.name
                                    : "give the same path in 'duet consent', or in readiness.conf, on both nodes"});
-}
-
-void compare_added_files(Shell& shell, const NodeSurvey& before, const std::vector<RolloutTarget>& targets) {
-  shell.forget_view();
-  const auto view = shell.view();
-  if (!view) return;
-  const std::vector<Primitive> primitives = (*view)->effective.primitives;
-  for (Primitive reader : primitives) {
-    if (!reader.meta.contains(ready_files_name)) continue;
-    std::string& value = reader.meta.at(ready_files_name);
-    const std::string old = value;
-    for (const RolloutTarget& target : targets) {
-      const std::string name = ready_name_of(before.places, reader.agent, target.path);
-      // A directory that existed before is left out of the comparison for a reason.
-      if (!name.empty() && before.find(path_of_ready_file(before.places, reader.agent, name)) == nullptr &&
-          ready_file_for(before.places, reader.agent, reader.meta, target.path).empty() &&
-          listed_names(value).size() < ready_files_max)
-        value += ',' + name;
-    }
-    if (value == old) continue;
-    const std::vector<std::string> words{"resource", "meta", reader.id, formatted("{}={}", ready_files_name, value)};
-    Outcome<Exit> done = Exit::ok;
-    static_cast<void>(shell.record([&] {
-      const auto step = parse(command_table(), words);
-      done = step ? step->command->run(shell, *step) : std::unexpected(step.error());
-    }));
-    if (done) shell.note(formatted("The nodes compare the new file from now on: duet {}\n", join(words, " ")));
-    if (!done) shell.warn("the nodes do not compare the new file: " + done.error().what, "duet " + join(words, " "));
-  }
 }
 
 }  // namespace duet::cli

@@ -21,10 +21,6 @@ struct RolloutTarget {
 [[nodiscard]] Outcome<RolloutTarget> find_target(const Outcome<NodeSurvey>& own, const ClusterConfig& config,
                                                  const std::string& word);
 
-/// Adds the files that a roll-out has added to the ready-files of their readers, unless a reader compares nothing.
-/// `before` is the survey from before the roll-out.
-void compare_added_files(Shell& shell, const NodeSurvey& before, const std::vector<RolloutTarget>& targets);
-
 /// Only the name travels, and each node finds the path in its own places. Refuses a target whose name leads to another
 /// path on `node`, unless `word` names a line that readiness.conf has on both nodes.
 [[nodiscard]] Outcome<void> check_same_file(const NodeSurvey& own, const NodeSurvey& theirs, const std::string& node,

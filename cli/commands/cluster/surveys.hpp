@@ -22,8 +22,4 @@ struct NodeSurvey : FileSurvey {
 
 [[nodiscard]] Outcome<NodeSurvey> survey_of(Shell& shell, const std::string& node);
 
-/// The name for ready-files that covers the path: the entry of the resource's home in which it lies. Empty if there is
-/// none, or if that name stands for another path on this node.
-[[nodiscard]] std::string ready_name_of(const FilePlaces& places, const AgentRef& agent, const std::string& path);
-
 }  // namespace duet::cli

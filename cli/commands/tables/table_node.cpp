@@ -71,7 +71,7 @@ constexpr std::array node_table{
                 "rollout haproxy.cfg draft.cfg --dry-run | only test it on both nodes\n"
                 "rollout haproxy.cfg draft.cfg /etc/haproxy/site.pem new.pem | also add a file; both or neither\n"
                 "rollout haproxy.cfg --back | undo the last roll-out",
-            .exits = "0 both nodes have it   1 refused or put back   78 invalid   105 unknown NAME   107 a doubt",
+            .exits = "0 installed   1 refused or put back   78 invalid   105 unknown NAME   107 a doubt",
             .see = "duet consent give",
             .json = true,
             .min_args = 1,

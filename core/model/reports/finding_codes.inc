@@ -16,6 +16,8 @@ DUET_CODE(resource_crash_loop, "A resource keeps failing right after its start."
 DUET_CODE(resource_barred, "A running resource cannot move to the other node.")
 DUET_CODE(resource_last_resort, "A resource runs on a node that was fenced because of it.")
 DUET_CODE(resource_not_ready, "A node would fail to start a resource.")
+DUET_CODE(node_behind, "A node lacks a file that was rolled out while it was away.")
+DUET_CODE(certificate_expiring, "A compared certificate expires soon, or has expired.")
 DUET_CODE(resource_uncovered, "A resource would stop if one node failed.")
 DUET_CODE(resource_unmanaged, "A resource is neither restarted nor moved.")
 DUET_CODE(resource_not_recovered, "An unmanaged resource has failed or stopped.")

@@ -92,6 +92,8 @@ constexpr auto phrases = std::to_array<std::string_view>({
     "its configuration fails the test at {place}",
     "its configuration {path} does not exist",
     "the file {name} differs from that on {name}",
+    "the file {word}{path} differs from that on {name}",
+    "the rolled-out file {word}{path} is missing",
     "it cannot bind an address of its configuration",
     "it has readiness=false",
     "its takeover waits for the fencing",

@@ -66,6 +66,33 @@ struct FileDigest {
   friend bool operator==(const FileDigest&, const FileDigest&) = default;
 };
 
+/// Why the other node lacks the content of a roll-out that this node has made alone. The numbers are on the wire and on
+/// disk.
+enum class Lag : std::uint8_t {
+  none,
+  pending,   ///< it is away, or has not been asked yet
+  refused,   ///< it does not allow the file to be written
+  rejected,  ///< by its test
+  failed,    ///< its installation or trial; only this is not tried again
+  conflict,  ///< its file has changed too
+};
+
+/// A file that a roll-out has written, or a directory with many of them.
+struct RolledOutFile {
+  ObjectId resource;
+  std::string name;         ///< see path_of_name()
+  std::string digest = {};  ///< empty: it is missing, or it is not compared
+  Lag lag = Lag::none;
+  friend bool operator==(const RolledOutFile&, const RolledOutFile&) = default;
+};
+
+struct ExpiringCertificate {
+  ObjectId resource;
+  std::string path;
+  std::int64_t expires_ms = 0;  ///< civil time
+  friend bool operator==(const ExpiringCertificate&, const ExpiringCertificate&) = default;
+};
+
 /// What a node has found when it examined whether it could run the resources (readiness.hpp).
 struct Readiness {
   static constexpr std::size_t faults_max = 16;
@@ -73,6 +100,8 @@ struct Readiness {
   static constexpr std::size_t files_max = 64;
   static constexpr std::size_t tests_max = 32;
   static constexpr std::size_t name_length = 64;
+  static constexpr std::size_t rolled_out_max = 64;
+  static constexpr std::size_t expiring_max = 8;
 
   std::uint32_t round = 0;  ///< changes when a command requests a new report; 0: nothing has been examined yet
   std::vector<ServiceNote> faults = {};
@@ -82,6 +111,8 @@ struct Readiness {
   /// The services whose configuration has no fault. An empty text means that it has passed its test; any other says why
   /// it was not tested.
   std::vector<ServiceNote> tests = {};
+  std::vector<RolledOutFile> rolled_out = {};      ///< those with a lag, and those that no ready-files cover
+  std::vector<ExpiringCertificate> expiring = {};  ///< the earliest first
   friend bool operator==(const Readiness&, const Readiness&) = default;
 };
 

@@ -166,7 +166,8 @@ std::vector<ReadinessSubject> readiness_subjects(const ClusterConfig& config, co
     const ResourceOnNode* on = state.find(primitive.id, node);
     subject.active = on != nullptr && on->may_run;
     // For the trial of a roll-out, which needs the check also while nothing monitors the resource.
-    if (primitive.meta.contains(ready_files_name) || agent_kind(primitive.agent) == AgentKind::web_server) {
+    if (primitive.meta.contains(ready_files_name) || agent_kind(primitive.agent) == AgentKind::web_server ||
+        (primitive.agent.may_be_unit() && has_check(primitive.meta))) {
       subject.settings.merge(
           check_settings_in_role(config, primitive, on != nullptr && on->promotion != Promotion::none));
       if (is_left_alone(config, cluster, primitive.id, node)) subject.settings["is-managed"] = "false";
@@ -197,9 +198,16 @@ bool endpoints_collide(std::string_view one, std::string_view other) {
 }
 
 std::vector<FileDigest> differing_files(const Readiness& one, const Readiness& other) {
-  std::vector<FileDigest> differing = one.files;
-  std::erase_if(differing, [&](const FileDigest& file) {
-    return std::ranges::none_of(other.files, [&](const FileDigest& there) {
+  const auto compared = [](const Readiness& report) {
+    std::vector<FileDigest> files = report.files;
+    for (const RolledOutFile& file : report.rolled_out) {
+      if (!file.digest.empty()) files.push_back({file.resource, file.name, file.digest});
+    }
+    return files;
+  };
+  std::vector<FileDigest> differing = compared(one);
+  std::erase_if(differing, [theirs = compared(other)](const FileDigest& file) {
+    return std::ranges::none_of(theirs, [&](const FileDigest& there) {
       return there.resource == file.resource && there.name == file.name && there.digest != file.digest;
     });
   });

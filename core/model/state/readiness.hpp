@@ -66,7 +66,7 @@ struct ReadinessSubject {
 /// Whether one of the two endpoints, written as in Readiness::listeners, keeps a socket from being bound to the other.
 [[nodiscard]] bool endpoints_collide(std::string_view one, std::string_view other);
 
-/// The files that both reports have, with different content.
+/// The listed and the rolled-out files that both reports have, with different content.
 [[nodiscard]] std::vector<FileDigest> differing_files(const Readiness& one, const Readiness& other);
 
 /// Of an entry of Readiness::tests: "the configuration of web is not tested, because ..."

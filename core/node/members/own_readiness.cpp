@@ -51,10 +51,19 @@ void OwnReadiness::poll() {
   ask_at_.reset();
   // Before the probes of its join, a node does not know what it runs.
   if (state_.node(self()).membership != Membership::joined) return;
-  ExamineReadiness wanted{round_, readiness_subjects(config_.effective(), state_, self())};
+  ExamineReadiness wanted{round_, readiness_subjects(config_.effective(), state_, self()), files_of_peer()};
   if (wanted == asked_) return;
   step_.execute(wanted);
   asked_ = std::move(wanted);
+}
+
+std::optional<Readiness> OwnReadiness::files_of_peer() const {
+  const auto other = config_.peer();
+  if (!other || state_.node(*other).membership != Membership::joined) return std::nullopt;
+  const std::optional<Readiness>& report = state_.node(*other).fitness.readiness;
+  if (!report || report->round == 0) return std::nullopt;
+  if (report->files.empty() && report->rolled_out.empty() && of_executor_->rolled_out.empty()) return std::nullopt;
+  return Readiness{.files = report->files, .rolled_out = report->rolled_out};
 }
 
 void OwnReadiness::compare_files() {

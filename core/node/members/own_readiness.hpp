@@ -29,6 +29,7 @@ class OwnReadiness : public Component {
   void on_executor_lost() override { has_executor_ = false; }
 
  private:
+  [[nodiscard]] std::optional<Readiness> files_of_peer() const;
   void compare_files();
 
   bool has_executor_ = false;

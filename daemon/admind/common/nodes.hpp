@@ -39,6 +39,11 @@ class Progress {
 
 using NodeAnswer = Result<NodeReplyBody>;
 
+/// Whether a request has not reached its node.
+[[nodiscard]] inline bool is_away(const Error& error) {
+  return error.code == Errc::timeout || error.code == Errc::not_running || error.code == Errc::disconnected;
+}
+
 /// Asks with the request's own time limit.
 [[nodiscard]] inline NodeAnswer ask_node(Nodes& nodes, const std::string& node, const NodeRequestBody& request) {
   return nodes.ask(node, request, node_traits(request).limit);

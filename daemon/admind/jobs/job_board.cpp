@@ -94,7 +94,8 @@ Result<PlannedJob> JobBoard::begin(Nodes& nodes, PlannedJob job, Duration limit)
   jobs_.push_back({job, true});
   own_deadline_ = hooks_.now() + limit;
   lock.unlock();
-  const auto won = contend(nodes, job.id);
+  auto won = contend(nodes, job.id);
+  if (!won && job.kind == PlannedJob::Kind::rollout && is_away(won.error())) won = {};  // that node catches up
   lock.lock();
   is_saved_ = false;
   if (!won) {

@@ -43,6 +43,7 @@ std::optional<Finding> health_fault(ClusterView view, bool accepts_pinned, const
   }
   const Plan plan = plan_of(view);
   for (const Finding& reason : status_model(view, plan).reasons) {
+    if (reason.code == Code::certificate_expiring) continue;  // a reboot makes it no worse
     if (!accepts_pinned || !is_pinned(reason)) return reason;
   }
   if (plan.operations.empty()) return std::nullopt;

@@ -10,50 +10,56 @@
 #include "core/base/text.hpp"
 #include "daemon/admind/common/new_id.hpp"
 #include "daemon/admind/common/time_limits.hpp"
+#include "platform/clock/clock.hpp"
 #include "platform/tls/validity.hpp"
 
 namespace duet::admind {
 
+Result<FileState> Rollout::step(const std::string& node, FileStep what, const std::vector<ObjectId>& guarded) const {
+  std::vector<ListedContent> sent = files;
+  for (ListedContent& file : sent) {
+    if (what != FileStep::test) file.content = {};
+  }
+  const ChangeFile order{what,   change, sent.front().name, sent.front().content, {sent.begin() + 1, sent.end()},
+                         guarded};
+  auto state = part_of<FileState>(nodes.ask(node, order, file_step_limit), node);
+  if (!state) return std::unexpected{on_node(node, state.error())};
+  const bool has_digests = what != FileStep::keep && what != FileStep::restore && what != FileStep::owe;
+  if (has_digests && state->digests.size() != files.size()) {
+    return std::unexpected{on_node(node, {Errc::malformed, "its reply does not have a digest for each file", "",
+                                          "compare the versions: duet doctor"})};
+  }
+  return state;
+}
+
+Result<bool> Rollout::settle() const {
+  const auto final_file = step(last, FileStep::drop);
+  // A machine that has replaced the last node may not list the file.
+  if (!final_file && final_file.error().code != Errc::refused) return std::unexpected{final_file.error()};
+  const bool is_new = final_file && final_file->digests == digests;
+  return step(first, is_new ? FileStep::keep : FileStep::restore).transform([&](const FileState&) { return is_new; });
+}
+
+std::string base_names(const std::vector<ListedContent>& files) {
+  std::string names;
+  for (const ListedContent& file : files)
+    names += (names.empty() ? "" : " and ") + file.name.substr(file.name.rfind('/') + 1);
+  return names;
+}
+
 namespace {
 
-struct Rollout {
-  Nodes& nodes;
-  std::string first;
-  std::string last;
-  std::string change = {};
-  std::vector<ListedContent> files = {};
-  std::vector<std::string> digests = {};  ///< of the new contents
-
-  [[nodiscard]] Result<FileState> step(const std::string& node, FileStep what,
-                                       const std::vector<ObjectId>& guarded = {}) const {
-    std::vector<ListedContent> sent = files;
-    for (ListedContent& file : sent) {
-      if (what != FileStep::test) file.content = {};
-    }
-    const ChangeFile order{what,   change, sent.front().name, sent.front().content, {sent.begin() + 1, sent.end()},
-                           guarded};
-    auto state = part_of<FileState>(nodes.ask(node, order, file_step_limit), node);
-    if (!state) return std::unexpected{on_node(node, state.error())};
-    const bool has_digests = what != FileStep::keep && what != FileStep::restore;
-    if (has_digests && state->digests.size() != files.size()) {
-      return std::unexpected{on_node(node, {Errc::malformed, "its reply does not have a digest for each file", "",
-                                            "compare the versions: duet doctor"})};
-    }
-    return state;
-  }
-
-  /// Returns whether the last node has the new file. After `drop`, no installation can follow there.
-  [[nodiscard]] Result<bool> settle() const {
-    const auto final_file = step(last, FileStep::drop);
-    // A machine that has replaced the last node may not list the file.
-    if (!final_file && final_file.error().code != Errc::refused) return std::unexpected{final_file.error()};
-    const bool is_new = final_file && final_file->digests == digests;
-    return step(first, is_new ? FileStep::keep : FileStep::restore).transform([&](const FileState&) { return is_new; });
-  }
-};
+std::string files_in_force_alone(const Rollout& rollout) {
+  const auto own = rollout.step(rollout.first, FileStep::restore).and_then([&](const FileState&) {
+    return rollout.step(rollout.first, FileStep::drop);
+  });
+  if (!own) return "the roll-out may be unfinished, which the health then says";
+  return rollout.first + (own->digests == rollout.digests ? " has this file" : " has its old file");
+}
 
 /// Which node has which file after a failure.
 std::string files_in_force(const Rollout& rollout) {
+  if (rollout.last.empty()) return files_in_force_alone(rollout);
   const auto of_last = rollout.settle();
   const auto of_first = of_last ? rollout.step(rollout.first, FileStep::drop) : std::unexpected{of_last.error()};
   if (!of_first) {
@@ -74,11 +80,13 @@ class RolloutRun {
 
   Result<void> test() {
     for (const ListedContent& file : rollout_.files) {
-      if (const std::string fault = tls::validity_fault(file.content.view()); !fault.empty()) {
+      const auto validity = tls::validity_of(file.content.view(), wall_now());
+      if (const std::string fault = validity ? validity->fault(wall_now()) : ""; !fault.empty()) {
         return fail(Errc::invalid_config, "the first certificate in the file " + fault, "clients would reject it",
                     "see its dates: openssl x509 -noout -dates -in FILE");
       }
     }
+    if (rollout_.last.empty()) return test_alone();
     const auto first = take(rollout_.first, FileStep::test);
     const auto last = DUET_TRY(first ? take(rollout_.last, FileStep::test) : first);
     is_copy_ = first->digests == rollout_.digests || last.digests == rollout_.digests;
@@ -93,6 +101,7 @@ class RolloutRun {
     Result<void> done = install_on(rollout_.first, FileStep::install_first);
     if (done) done = may_go_on();
     if (!done) return done;
+    if (rollout_.last.empty()) return rollout_.step(rollout_.first, FileStep::owe).transform([](const FileState&) {});
     // The last installation decides the roll-out, so that node must judge the doubts of its own trial.
     const bool stops = wanted_.is_strict || (wanted_.needs_evidence && !is_copy_);
     done = install_on(rollout_.last, FileStep::install_last, stops ? wanted_.serving : std::vector<ObjectId>{});
@@ -101,13 +110,29 @@ class RolloutRun {
   }
 
   [[nodiscard]] std::string summary() const {
-    return formatted("both nodes have the new content{}; to go back: duet rollout {} --back",
-                     has_warned_ ? ", in spite of a warning" : "", shell_word(rollout_.files.front().name));
+    const bool is_alone = rollout_.last.empty();
+    return formatted(
+        "{} the new content{}{}; to go back: duet rollout {} --back",
+        is_alone ? rollout_.first + " has" : "both nodes have", has_warned_ ? ", in spite of a warning" : "",
+        is_alone ? "; the other node catches up when it is back" : "", shell_word(rollout_.files.front().name));
   }
 
   [[nodiscard]] const std::string& doubt_of_content() const { return doubt_of_content_; }
 
  private:
+  Result<void> test_alone() {
+    // A roll-out that has lost the other node on its way would block this one until that node is back.
+    if (!wanted_.dry_run) {
+      DUET_TRY(
+          (Rollout{rollout_.nodes, rollout_.first, "", no_change, rollout_.files}.step(rollout_.first, FileStep::owe)));
+    }
+    auto own = DUET_TRY(take(rollout_.first, FileStep::test));
+    is_copy_ = own.digests == rollout_.digests;
+    std::erase_if(own.doubts, [](const RolloutDoubt& one) { return one.awaits_peer; });
+    tell_doubts(rollout_.first, own, own);
+    return may_go_on();
+  }
+
   Result<FileState> take(const std::string& node, FileStep what, const std::vector<ObjectId>& guarded = {}) {
     auto state = rollout_.step(node, what, guarded);
     if (state) progress_.say({node, std::string{state->content.view()}});

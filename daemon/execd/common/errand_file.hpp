@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// ErrandFile: a file in /run through which duet-execd tells duet-admind of an unfinished roll-out, or of the addresses
-// whose client connections to report. Only root and the user of duet-admind can read the file.
+// ErrandFile: a file in /run through which duet-execd tells duet-admind of an unfinished or owed roll-out, or of the
+// addresses whose client connections to report. Only root and the user of duet-admind can read the file.
 #pragma once
 
 #include <fcntl.h>

@@ -15,6 +15,7 @@
 #include "core/setup/setup_check.hpp"
 #include "daemon/execd/common/file_check.hpp"
 #include "daemon/execd/common/key_privacy.hpp"
+#include "platform/listed/rolled_out.hpp"
 #include "platform/process/listing.hpp"
 
 namespace duet::execd {
@@ -246,7 +247,7 @@ Result<void> NodeFiles::keep_state(const DurableDirectory& own_files) const {
     const auto kept = DUET_TRY(DurableDirectory::make(own_files.path(), state_kept, 0700));
     DUET_TRY(state->move_all(kept));
   }
-  return {};
+  return RolloutRecord{lib_}.clear();
 }
 
 Result<void> NodeFiles::retire_state() const {

@@ -90,6 +90,7 @@ class Examiner {
       examine_scripts(subject);
     }
     report_unfinished_rollout();
+    compare_rolled_out_files();
     return std::move(found_);
   }
 
@@ -403,13 +404,26 @@ class Examiner {
       const auto path = listed_file(subject, name);
       if (!path) doubt(subject, path.error().what);
       if (!path || (later_.contain(*path) && !subject.active)) continue;
-      const auto content = read_listed(*path);
+      const auto content = read_compared(subject.resource, *path, machine_.now, found_.expiring);
       if (content) {
         add_digest(subject, name, *content);
       } else {
         doubt(subject, content.error().what);
       }
     }
+  }
+
+  void compare_rolled_out_files() {
+    if (!list()) return;
+    const auto is_compared = [this](const ReadinessSubject& subject, const std::string& path) {
+      return is_switched_on(subject, readiness_name) && (subject.active || !later_.contain(path));
+    };
+    RecordNews news;
+    const RolledOutQuestion question{subjects_,     list()->places, machine_.rolled_out,
+                                     machine_.peer, is_compared,    machine_.now};
+    for (const ServiceNote& note : examine_rolled_out(question, found_, news))
+      add({.resource = note.resource, .text = note.text, .is_doubt = true});
+    machine_.learns(news);
   }
 
   void report_unfinished_rollout() {

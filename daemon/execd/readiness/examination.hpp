@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/model/state/readiness.hpp"
+#include "daemon/execd/readiness/compared_files.hpp"
 #include "daemon/execd/readiness/verdict.hpp"
 #include "platform/net/connections.hpp"
 #include "platform/net/listeners.hpp"
@@ -32,6 +33,10 @@ struct ReadinessMachine {
   std::string cgroup_mount = "/sys/fs/cgroup";
   std::function<void(const ObjectId&)> turns_to = [](const ObjectId&) {};  ///< progress callback, to locate a hang
   std::string unfinished_rollout = {};                                     ///< the name of its file
+  RolloutEntries rolled_out = {};
+  std::function<void(const RecordNews&)> learns = [](const RecordNews&) {};
+  std::optional<Readiness> peer = {};  ///< see ExamineReadiness
+  WallTime now = {};                   ///< for the certificates
 };
 
 /// Finds the faults, listeners and file digests. The caller sets `round`.

@@ -67,11 +67,14 @@ ReadinessWatch::ReadinessWatch(Loop& loop, const Settings& settings, const LastS
       hang_{loop, [this] { report_hang(); }} {}
 
 void ReadinessWatch::set(ExamineReadiness order) {
+  const bool can_wait = is_postponed_ && order_ && order_->round == order.round && order_->subjects == order.subjects;
+  if (order.peer) peer_files_ = order.peer->files;
   order_ = std::move(order);
-  renew();
+  if (!can_wait) renew();
 }
 
 void ReadinessWatch::renew() {
+  is_postponed_ = false;
   is_outdated_ = true;
   begin();
 }
@@ -90,6 +93,7 @@ void ReadinessWatch::link_lost() {
 }
 
 void ReadinessWatch::postpone() {
+  is_postponed_ = true;
   if (order_) next_.arm_in(examination_interval);
 }
 
@@ -136,10 +140,12 @@ void ReadinessWatch::begin() {
   machine.unfinished_rollout = rollout.substr(rollout.rfind(' ') + 1);
   const ExamineReadiness order{order_->round, subjects()};
   machine.agent_cgroups = agent_cgroups();
+  machine.peer = order_->peer;
   const auto units = std::ranges::count_if(order.subjects, [](const auto& one) { return one.agent.may_be_unit(); });
   auto progress = std::make_shared<Progress>();
   const bool taken = readiness_worker().run([this, &loop = loop_, machine, order, life = std::weak_ptr{progress},
-                                             progress, is_service = settings_.is_service]() mutable {
+                                             progress, is_service = settings_.is_service,
+                                             record = RolloutRecord{settings_.lib_directory}]() mutable {
     // A listed test may create the service's logs, which must get the modes that its own start would give them.
     if (unshare(CLONE_FS) == 0) umask(S_IWGRP | S_IWOTH);
     units::UnitInspector systemd;
@@ -150,6 +156,10 @@ void ReadinessWatch::begin() {
     };
     machine.network = net::read_network();
     machine.listeners = net::read_listeners().value_or(std::vector<net::Listener>{});
+    machine.now = wall_now();
+    machine.rolled_out = record.entries();
+    // After a failure, the next examination has the same news.
+    machine.learns = [&record](const RecordNews& news) { static_cast<void>(record.follow(news.learnt, news.gone)); };
     Readiness found = examine_readiness(order.subjects, machine);
     found.round = order.round;
     const bool is_rejected = is_service && corosync_rejects_its_files(machine);

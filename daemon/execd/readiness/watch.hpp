@@ -31,6 +31,10 @@ class ReadinessWatch {
   void postpone();
   /// The enabled resources; none while duetd is away.
   [[nodiscard]] std::vector<ReadinessSubject> subjects() const;
+  /// Whether the other node is in the cluster; only reliable while this one has rolled-out files.
+  [[nodiscard]] bool has_peer() const { return order_ && order_->peer; }
+  /// The listed files as the other node has last reported them.
+  [[nodiscard]] const std::vector<FileDigest>& peer_files() const { return peer_files_; }
   /// The cgroups of the services that agents have started here.
   [[nodiscard]] std::map<ObjectId, std::string> agent_cgroups() const;
   /// Call when duetd has disconnected; it repeats its request when it returns.
@@ -55,6 +59,8 @@ class ReadinessWatch {
   Readiness last_;                      ///< the last report
   std::shared_ptr<Progress> progress_;  ///< set while an examination runs
   bool is_outdated_ = false;            ///< the running examination must be repeated
+  bool is_postponed_ = false;
+  std::vector<FileDigest> peer_files_;
   PlannedMoves moves_;
   Instant began_;
   Timer next_;

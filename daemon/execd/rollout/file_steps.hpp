@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // FileSteps: one node's part in the roll-out of one or several files (docs/adr/0050-planned-work.md).
 //
-//   test -> install: "trying" -> the service passes -> on the first node: "tried" -> keep or restore
+//   test -> install: "trying" -> the service passes -> on the first node: "tried" -> keep, owe or restore
 //                       `-> the service fails, or the process ends -> the old file is restored, an added one removed
 #pragma once
 
@@ -11,6 +11,7 @@
 
 #include "core/message/machine.hpp"
 #include "platform/listed/list.hpp"
+#include "platform/listed/rolled_out.hpp"
 
 namespace duet::execd {
 
@@ -28,6 +29,8 @@ class FileUsers {
   /// Reloads the services that run here; with `checked`, also waits until they have proven to work with the files.
   /// Error busy: the services are not known at the moment.
   virtual Result<StepReport> reload(const ReadinessList& list, const std::vector<std::string>& names, bool checked) = 0;
+  /// The digest that the other node has last reported of the file; empty if none is known.
+  virtual std::string digest_on_peer(const std::string& /*path*/, const FilePlaces& /*places*/) { return {}; }
 };
 
 /// Every call blocks; one thread at a time.
@@ -43,6 +46,8 @@ class FileSteps {
   [[nodiscard]] Result<void> end_untried();
   /// The content for unfinished_rollout_file; empty if no roll-out is unfinished here.
   [[nodiscard]] std::string unfinished() const;
+  /// The content for owed_files_file.
+  [[nodiscard]] std::string owed() const;
 
  private:
   struct Record {
@@ -51,13 +56,17 @@ class FileSteps {
     std::string name = {};
     std::string path = {};
     SecretText old = {};
-    bool is_added = false;  ///< there was no old file
+    bool is_added = false;        ///< there was no old file
+    std::size_t directories = 0;  ///< that were made for it
   };
   using Records = std::vector<Record>;  ///< one for each file
 
   [[nodiscard]] Result<StepReport> step(const ChangeFile& order, const ReadinessList& list);
   [[nodiscard]] Result<StepReport> install(const ChangeFile& order, const ReadinessList& list);
   [[nodiscard]] Result<FileState> supply(const ListedContent& file);
+  [[nodiscard]] Result<void> conclude(const ChangeFile& order);
+  [[nodiscard]] Result<void> owe(const Records& records);
+  [[nodiscard]] bool is_owed(const std::string& change) const;
   [[nodiscard]] Result<void> keep(const char* stage);
   [[nodiscard]] Result<void> undo(const char* stage);
   [[nodiscard]] static Result<void> put_back(const Records& records);
@@ -66,6 +75,7 @@ class FileSteps {
   std::string list_path_;
   std::string lib_directory_;
   FileUsers& users_;
+  RolloutRecord record_{lib_directory_};
   std::optional<ChangeFile> tested_;
 };
 

@@ -69,8 +69,11 @@ Result<void> mount_over(const std::string& path, std::string_view content, const
     return swap_error("make private mounts for the test of", path);
   const auto target = open_without_links(path);
   if (!target && target.error().code == Errc::not_found) {
-    if (!cover_with_copy(std::filesystem::path{path}.parent_path()))
+    const std::filesystem::path directory = std::filesystem::path{path}.parent_path();
+    const auto missing = missing_directories(directory);
+    if (!cover_with_copy(missing.empty() ? directory : missing.front().parent_path()))
       return swap_error("make room for the test of", path);
+    DUET_TRY(make_directories(directory));
     return add_file(path, content);
   }
   if (!target) return std::unexpected{target.error()};
@@ -117,15 +120,30 @@ Result<void> remove_file(const std::filesystem::path& path) {
   return {};
 }
 
+std::vector<std::filesystem::path> missing_directories(std::filesystem::path path) {
+  std::vector<std::filesystem::path> missing;
+  for (; path.has_relative_path(); path = path.parent_path()) {
+    const auto present = open_without_links(path);
+    if (present || present.error().code != Errc::not_found) break;
+    missing.insert(missing.begin(), path);
+  }
+  return missing;
+}
+
+void remove_empty_directories(std::filesystem::path path, std::size_t levels) {
+  for (; levels > 0; --levels, path = path.parent_path()) {
+    if (const auto parent = open_without_links(path.parent_path()))
+      unlinkat(parent->get(), path.filename().c_str(), AT_REMOVEDIR);
+  }
+}
+
 Result<void> make_directories(const std::filesystem::path& path) {
-  const auto present = open_without_links(path);
-  if (present) return {};
-  if (present.error().code != Errc::not_found) return std::unexpected{present.error()};
-  DUET_TRY(make_directories(path.parent_path()));
-  const auto parent = DUET_TRY(open_without_links(path.parent_path()));
-  if (mkdirat(parent.get(), path.filename().c_str(), 0700) != 0) return swap_error("create", path);
-  const UniqueFd made{openat(parent.get(), path.filename().c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)};
-  if (!made || fchmod(made.get(), 0755) != 0) return swap_error("create", path);
+  for (const std::filesystem::path& one : missing_directories(path)) {
+    const auto parent = DUET_TRY(open_without_links(one.parent_path()));
+    if (mkdirat(parent.get(), one.filename().c_str(), 0700) != 0) return swap_error("create", one);
+    const UniqueFd made{openat(parent.get(), one.filename().c_str(), O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)};
+    if (!made || fchmod(made.get(), 0755) != 0 || fsync(made.get()) != 0) return swap_error("create", one);
+  }
   return {};
 }
 

@@ -8,6 +8,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "core/base/result.hpp"
 
@@ -19,6 +20,10 @@ namespace duet::execd {
 /// The file belongs to root, with mode 0600. It replaces nothing that appears meanwhile. Errors: as swap_file().
 [[nodiscard]] Result<void> add_file(const std::filesystem::path& path, std::string_view content);
 [[nodiscard]] Result<void> remove_file(const std::filesystem::path& path);
+/// The directory and those above it that do not exist, from the top down.
+[[nodiscard]] std::vector<std::filesystem::path> missing_directories(std::filesystem::path path);
+/// Removes the directory and those above it, `levels` in all, as far as they are empty.
+void remove_empty_directories(std::filesystem::path path, std::size_t levels);
 /// Makes the missing directories of the path, with mode 0755.
 [[nodiscard]] Result<void> make_directories(const std::filesystem::path& path);
 

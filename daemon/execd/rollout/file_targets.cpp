@@ -6,6 +6,7 @@
 
 #include "core/base/format.hpp"
 #include "core/base/shell_word.hpp"
+#include "daemon/execd/rollout/file_swap.hpp"
 #include "platform/listed/consent.hpp"
 #include "platform/listed/survey.hpp"
 
@@ -64,8 +65,7 @@ void add_target(ReadinessList& list, const std::string& name, const std::string&
   }
 }
 
-Result<ReadinessList> list_allowing(const std::string& list_path, const std::vector<std::string>& names,
-                                    bool with_keys) {
+Result<ReadinessList> list_naming(const std::string& list_path, const std::vector<std::string>& names) {
   auto list = read_list_and_places(list_path);
   if (!list) return list;
   std::set<std::string> paths;
@@ -77,9 +77,17 @@ Result<ReadinessList> list_allowing(const std::string& list_path, const std::vec
                   "install the service on that node, or as root there: duet consent give PATH");
     }
     add_target(*list, name, path);
-    DUET_TRY(check_permission(*list, list_path, name, with_keys));
     if (!paths.insert(path).second)
       return fail(Errc::refused, "the roll-out has two contents for " + path, "", "name each file once");
+  }
+  return list;
+}
+
+Result<ReadinessList> list_allowing(const std::string& list_path, const std::vector<std::string>& names,
+                                    bool with_keys) {
+  auto list = DUET_TRY(list_naming(list_path, names));
+  for (const std::string& name : names) {
+    DUET_TRY(check_permission(list, list_path, name, with_keys));
   }
   return list;
 }
@@ -98,6 +106,11 @@ Result<void> check_target(const ReadinessList& list, const ListedContent& file) 
                                    : "a roll-out writes only plain files: no link, no program, and through no link";
     present.error().fix = "on both nodes, give the service a plain file, and roll that out by its real path";
     return std::unexpected{present.error()};
+  }
+  const auto missing = missing_directories(std::filesystem::path{normal_path(path)}.parent_path());
+  if (!missing.empty() && consent_for(list.places, missing.front()) == nullptr) {
+    return fail(Errc::refused, formatted("the directory {} does not exist", missing.front().string()),
+                "a roll-out makes directories only within the consent", "create it on that node");
   }
   // duet-execd takes other files beside the fence key for steps of its own changes.
   if (is_key && (present || file.name.contains("duet-")))

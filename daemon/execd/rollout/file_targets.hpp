@@ -13,13 +13,16 @@ namespace duet::execd {
 /// Enters the name into `list` as if it had a line. A line with the same path lends it its reload and its permission.
 void add_target(ReadinessList& list, const std::string& name, const std::string& path);
 
-/// The node's list with an entry for each of these files, if root allows all of them to be written. `with_keys`: the
-/// directory of the fence keys counts too. Errors: refused, and those of read_list_and_places().
+/// The node's list with an entry for each of these files. Errors: refused, and those of read_list_and_places().
+[[nodiscard]] Result<ReadinessList> list_naming(const std::string& list_path, const std::vector<std::string>& names);
+
+/// As list_naming(), if root allows all of the files to be written. `with_keys`: the directory of the fence keys
+/// counts too.
 [[nodiscard]] Result<ReadinessList> list_allowing(const std::string& list_path, const std::vector<std::string>& names,
                                                   bool with_keys = false);
 
-/// Refuses to write a link or a program, to add a file without a consent, and to replace a fence key. `list` is from
-/// list_allowing().
+/// Refuses to write a link or a program, to add a file or directory without a consent, and to replace a fence key.
+/// `list` is from list_allowing().
 [[nodiscard]] Result<void> check_target(const ReadinessList& list, const ListedContent& file);
 
 }  // namespace duet::execd

@@ -239,6 +239,11 @@ Result<void> check_recovery(const FileUser& user) {
   return stays("has kept failing its check", "duet resource debug-start " + user.resource);
 }
 
+std::unexpected<Error> moved_meanwhile(const FileUser& user) {
+  return fail(Errc::busy, formatted("the cluster has moved or stopped {} during its trial", user.resource),
+              "the trial says nothing about the file", "roll it out again once the service runs: duet status");
+}
+
 /// Refuses a service whose trial could not succeed.
 Result<void> check_triable(const ReadinessList& list, const FileUser& user) {
   for (const std::string& name : user.names) {
@@ -357,6 +362,8 @@ void report_tests(const FileUser& user, const std::vector<TestVerdict>& verdicts
   } else if (passed.empty() && workers_of(user).empty()) {
     report.doubts.push_back(user.doubt(
         formatted("nothing tests whether {} can start with the file; give it a ready-test", user.resource), true));
+    report.doubts.back().awaits_peer = user.active && user.settings.contains(ready_test_name) &&
+                                       !listed_names(user.settings.at(ready_test_name)).empty();
   } else if (!user.active && !user.runs_on_peer && has_check(user.settings)) {
     // The other node has no doubt of its own while it believes that the service runs here.
     report.doubts.push_back(
@@ -409,16 +416,16 @@ Result<StepReport> ManagedUsers::reload(const ReadinessList& list, const std::ve
   for (const FileUser& user : users) {
     // A reload line may restart a unit that the trial has ended.
     if (!user.active && !(user.has_ended && user.resource == failed)) {
+      // A start that is under way may have read the old file, and could not be reloaded yet.
+      if (checked && !ran_at_test_.contains(user.resource) && services.moves.has_met(user.resource, began))
+        return moved_meanwhile(user);
       if (user.has_ended) report.words += formatted("; {} is down here, and was not reloaded", user.resource);
       if (ran_at_test_.contains(user.resource))
         report.doubts.push_back(
             user.doubt(user.resource + " has stopped here meanwhile, so no trial has tested the file here"));
     } else if (checked) {
       if (const auto tried = try_user(list, user, report); !tried) {
-        if (current_().moves.has_met(user.resource, began)) {
-          return fail(Errc::busy, formatted("the cluster has moved or stopped {} during its trial", user.resource),
-                      "the trial says nothing about the file", "roll it out again once the service runs: duet status");
-        }
+        if (current_().moves.has_met(user.resource, began)) return moved_meanwhile(user);
         failed_trial_ = user.resource;
         return std::unexpected{tried.error()};
       }
@@ -434,6 +441,16 @@ Result<StepReport> ManagedUsers::reload(const ReadinessList& list, const std::ve
     DUET_TRY(check_recovery(user));
   }
   return report;
+}
+
+std::string ManagedUsers::digest_on_peer(const std::string& path, const FilePlaces& places) {
+  const ManagedServices services = current_();
+  for (const FileDigest& file : services.peer_files) {
+    const auto reader = std::ranges::find(services.subjects, file.resource, &ReadinessSubject::resource);
+    if (reader != services.subjects.end() && path_of_ready_file(places, reader->agent, file.name) == normal_path(path))
+      return file.digest;
+  }
+  return {};
 }
 
 }  // namespace duet::execd

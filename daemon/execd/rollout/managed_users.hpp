@@ -18,6 +18,7 @@ struct ManagedServices {
   std::vector<ReadinessSubject> subjects;  ///< empty while duetd is away
   std::map<ObjectId, std::string> agent_cgroups;
   PlannedMoves moves = {};
+  std::vector<FileDigest> peer_files = {};
 };
 
 class ManagedUsers final : public FileUsers {
@@ -28,6 +29,7 @@ class ManagedUsers final : public FileUsers {
 
   Result<StepReport> test(const ReadinessList& list, const std::vector<ListedContent>& files) override;
   Result<StepReport> reload(const ReadinessList& list, const std::vector<std::string>& names, bool checked) override;
+  std::string digest_on_peer(const std::string& path, const FilePlaces& places) override;
 
  private:
   const Settings& settings_;

@@ -13,6 +13,7 @@ namespace {
 
 /// The time that a command has for its next step, before its roll-out counts as unfinished.
 constexpr Duration next_step_within = 5s;
+constexpr Duration peer_look_interval = 500ms;
 
 /// One thread, so that a `drop` is answered only after the installation that it asks about.
 WorkerPool& rollout_worker() {
@@ -32,7 +33,10 @@ Rollouts::Rollouts(Loop& loop, const Settings& settings, ReadinessWatch& readine
       marker_{settings, unfinished_rollout_file},
       users_{settings, [this] { return ask_loop(); }},
       steps_{settings.etc_directory + "/duet/readiness.conf", settings.lib_directory, users_},
-      follow_up_{loop, [this] { follow_up(); }} {
+      follow_up_{loop, [this] { follow_up(); }},
+      owed_marker_{settings, owed_files_file},
+      owed_{steps_.owed()} {
+  publish_owed();
   log_restoration(steps_.restore_untried());
   publish(steps_.unfinished());
 }
@@ -44,10 +48,14 @@ void Rollouts::take(ChangeFile order, const Done& done) {
   if (order.step == FileStep::install_first || order.step == FileStep::install_last) readiness_.postpone();
   const bool taken = rollout_worker().run([this, order = std::move(order), done] {
     const Result<FileState> result = steps_.take(order);
-    loop_.post([this, done, result, step = order.step, has_ended = steps_.unfinished().empty()] {
+    const bool only_looks = order.step == FileStep::test || order.step == FileStep::read_owed ||
+                            (order.step == FileStep::drop && order.change == no_change);
+    loop_.post([this, done, result, only_looks, owed = steps_.owed(), has_ended = steps_.unfinished().empty()] {
+      owed_ = owed;
+      publish_owed();
       if (has_ended) publish("");
       if (!has_ended && !follow_up_.armed()) follow_up_.arm_in(next_step_within);
-      if (step != FileStep::test) readiness_.renew();
+      if (!only_looks) readiness_.renew();
       done(result);
     });
   });
@@ -58,7 +66,8 @@ ManagedServices Rollouts::ask_loop() {
   const auto services = std::make_shared<std::promise<ManagedServices>>();
   auto answer = services->get_future();
   loop_.post([this, services] {
-    services->set_value({readiness_.subjects(), readiness_.agent_cgroups(), readiness_.moves()});
+    services->set_value(
+        {readiness_.subjects(), readiness_.agent_cgroups(), readiness_.moves(), readiness_.peer_files()});
   });
   return answer.get();
 }
@@ -80,6 +89,13 @@ void Rollouts::publish(const std::string& unfinished) {
   if (marker_.has(unfinished)) return;
   if (const auto written = marker_.write(unfinished); !written) log::write(log::Level::error, written.error().what);
   readiness_.renew();
+}
+
+/// The marker has duet-admind bring the other node up to date, so it exists only while that node is in the cluster.
+void Rollouts::publish_owed() {
+  if (!owed_.empty()) owed_watch_.arm_in(peer_look_interval);
+  const std::string due = readiness_.has_peer() ? owed_ : "";
+  if (!owed_marker_.has(due)) static_cast<void>(owed_marker_.write(due));  // the health reports a full /run
 }
 
 }  // namespace duet::execd

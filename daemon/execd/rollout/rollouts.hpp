@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Rollouts: runs the steps of roll-outs in a worker thread, and makes an unfinished one known.
+// Rollouts: runs the steps of roll-outs in a worker thread, and makes unfinished and owed ones known.
 #pragma once
 
 #include <functional>
@@ -23,6 +23,7 @@ class Rollouts {
   [[nodiscard]] ManagedServices ask_loop();
   void follow_up();
   void publish(const std::string& unfinished);
+  void publish_owed();
 
   Loop& loop_;
   ReadinessWatch& readiness_;
@@ -30,6 +31,9 @@ class Rollouts {
   ManagedUsers users_;
   FileSteps steps_;
   Timer follow_up_;
+  ErrandFile owed_marker_;
+  std::string owed_;
+  Timer owed_watch_{loop_, [this] { publish_owed(); }};
 };
 
 }  // namespace duet::execd

@@ -333,6 +333,8 @@ UNTRIED = {
     **dict.fromkeys(("dlm_blocked", "dlm_at_risk"), "DLM needs a kernel for each node"),
     **dict.fromkeys(("node_blocked", "messages_refused"), "only a defective daemon sends such messages; no advice"),
     **dict.fromkeys(("duetd_waiting", "readiness_pending"), "it ends by itself within moments, and has no advice"),
+    **dict.fromkeys(("node_behind", "certificate_expiring"),
+                    "it needs a certificate and a roll-out; planned_work/test_catching_up.py follows the advice"),
     "passed": "it is no fault",
     "other": "only another version reports it, with advice of its own",
     "versions_differ": "it needs the packages of another release, and its advice names no command",

@@ -11,7 +11,7 @@ from harness.runner import expect
 
 CONF = "/etc/corosync/corosync.conf"
 ROLL_OUT = "rollout haproxy.cfg /root/draft"
-SECOND_JOBS = ("node reboot {other}", ROLL_OUT, "cluster config update totem token=3100", "cluster sync",
+SECOND_JOBS = ("node reboot {other}", "cluster config update totem token=3100", "cluster sync",
                "cluster node rename {other} lb9", "crash-test {other} --method=duetd --yes")
 DRILL = "crash-test server1 --method=resource --resource=haproxy --yes"
 
@@ -68,14 +68,17 @@ def _ended(c, action, result):
 
 
 def test_beside_a_roll_out(c):
-    """Every other job is refused by name, on both nodes."""
+    """Every other job is refused by name, on both nodes. A second roll-out waits."""
     _ready(c)
     with _held(c, "server1", "haproxy", "ExecReload") as reached:
         command = _start(c, "server4", ROLL_OUT)
         reached()
         _all_are_refused(c, "roll-out of haproxy.cfg")
-    said = command.communicate(timeout=60)[0]
-    expect(command.returncode == 0, said)
+        second = _start(c, "server1", ROLL_OUT)
+        expect("Waiting: the roll-out of haproxy.cfg is in progress" in second.stdout.readline(), "it does not wait")
+    for one in (command, second):
+        said = one.communicate(timeout=60)[0]
+        expect(one.returncode == 0, said)
     _ended(c, "rollout", "ok")
 
 

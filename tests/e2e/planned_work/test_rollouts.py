@@ -131,16 +131,14 @@ def test_no_ok_after_a_broken_rollout(c):
 
 
 def test_a_move_does_not_blame_the_file(c):
-    """The service leaves its node during the trial. The roll-out says so, and succeeds when it is repeated."""
+    """The service leaves its node during the trial. The roll-out says so, and repeats itself."""
     _roll_out(c, [("server1", "good")])
-    old, new = _files(c), _draft(c, "server1")
+    new = _draft(c, "server1")
     c.sh("server1", f"(until cmp -s /root/draft {CONFIG}; do sleep 0.02; done; duet resource move hagroup server4) "
                     ">/dev/null 2>&1 &")
-    done = c.duet("server1", COMMAND, check=False)
+    done = c.duet("server1", COMMAND)
     expect("has moved or stopped haproxy" in done.stderr and "does not work" not in done.stderr, str(done))
     c.wait_served("server4")
-    _expect_in_force(c, old)
-    c.duet("server1", COMMAND)
     _expect_in_force(c, {new})
 
 

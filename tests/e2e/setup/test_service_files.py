@@ -99,7 +99,7 @@ def test_the_manuals_way(c):
     for path in (CONFIG, PEM, SITE):
         c.sh("server1", f"echo '# only here' >>{path}")
     c.wait(lambda: all(f"the file {name} of" in c.duet("server4", "doctor", check=False).stdout
-                       for name in ("haproxy.cfg", "site.pem", "sites-available")), 60, "the edits are noticed", 2)
+                       for name in ("haproxy.cfg", "haproxy/site.pem", "sites-available")), 60, "the edits show", 2)
     expect(_on_both(c, "ls /etc/duet | xargs") == {"consent gate"}, "there is a list")
     print(f"commands of Duet: {count} for the pair, and 5 for the four changes", flush=True)
 

@@ -56,7 +56,7 @@ TEST_CASE_METHOD(SurveyedPair, "covered files: init compares the equal ones, and
   CHECK_THAT(run(init).err, Catch::StartsWith("unchanged") && Catch::Contains("on server4: duet consent give"));
 }
 
-TEST_CASE_METHOD(SurveyedPair, "covered files: rollout sends a name, and compares a new file", "[cli][rollout]") {
+TEST_CASE_METHOD(SurveyedPair, "covered files: rollout sends a name, and changes no configuration", "[cli][rollout]") {
   for (const char* word : {"haproxy.cfg", "/etc/haproxy/haproxy.cfg", "/etc/nginx/../haproxy//haproxy.cfg"}) {
     order = {};
     CHECK(roll_out(word).code == 0);
@@ -70,7 +70,7 @@ TEST_CASE_METHOD(SurveyedPair, "covered files: rollout sends a name, and compare
   REQUIRE(run("resource meta haproxy ready-files=haproxy.cfg").code == 0);
   CHECK(roll_out("/etc/haproxy/own.map").code == 0);
   CHECK(roll_out("/etc/haproxy/new.pem").code == 0);
-  CHECK(compared() == "haproxy.cfg,new.pem");
+  CHECK(compared() == "haproxy.cfg");
 }
 
 TEST_CASE_METHOD(SurveyedPair, "covered files: a server that is not installed, or no resource", "[cli][rollout]") {

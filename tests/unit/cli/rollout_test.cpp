@@ -49,6 +49,28 @@ TEST_CASE_METHOD(DoubtingPair, "rollout: only --force overrides a doubt", "[cli]
   CHECK_THAT(forced.err, Catch::Contains("--force overrides") && Catch::Contains("nothing tests it"));
 }
 
+TEST_CASE_METHOD(DoubtingPair, "rollout: it goes on alone, and says what a missing check means", "[cli][rollout]") {
+  view.effective.primitives.back().meta.erase("check-url");
+  view.state.nodes[server4].membership = Membership::absent;
+  const Printed done = roll_out(" --force");
+  CHECK((done.code == 0 && order.first == "server1" && order.last.empty()));
+  CHECK_THAT(done.err, Catch::Contains("haproxy has no check"));
+}
+
+TEST_CASE("rollout: a move to a node that is behind needs --force", "[cli][rollout]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  daemon.view.state.nodes[server1].fitness.readiness = {.round = 1,
+                                                        .rolled_out = {{"haproxy", "haproxy/a.pem", "", Lag::refused}}};
+  for (const std::string line : {"node standby server1 --dry-run", "resource move hagroup server4 --dry-run"}) {
+    const Printed refused = duet(daemon, line);
+    CHECK(refused.code == 107);
+    CHECK_THAT(refused.err, Catch::Contains("server4 is behind"));
+    CHECK(duet(daemon, line + " --force").code == 0);
+  }
+  CHECK(duet(daemon, "node standby server4 --dry-run").code == 0);
+}
+
 TEST_CASE_METHOD(DoubtingPair, "rollout: only a service that serves is guarded", "[cli][rollout]") {
   bool serves = false;
   SECTION("it runs") {

@@ -255,7 +255,13 @@ Fitness Generator::fitness() {
   if (flip()) out.uncheckable = {id()};
   out.checks = notes();
   out.readiness = maybe<Readiness>([&] {
-    return Readiness{u32(), notes(), notes(), list<FileDigest>(3, file), notes()};
+    return Readiness{u32(),
+                     notes(),
+                     notes(),
+                     list<FileDigest>(3, file),
+                     notes(),
+                     {RolledOutFile{id(), id() + "/a", digest(), static_cast<Lag>(below(6))}},
+                     {ExpiringCertificate{id(), id(), u32()}}};
   });
   out.addresses = {list<std::uint64_t>(3, [this] { return u64(); }), notes()};
   out.dlm = maybe<DlmRequest>([this] { return DlmRequest{boot(), flip()}; });
@@ -685,12 +691,16 @@ ExecRequest Generator::exec_request(std::size_t index) {
     case 10:
       return DeriveNoticeKey{run, "/" + name()};
     case 12:
-      return ExamineReadiness{u32(), list<ReadinessSubject>(3, [this] {
-                                return ReadinessSubject{
-                                    id(),   agent(), attributes(), attributes(),
-                                    flip(), flip(),  flip(),       list<std::string>(3, [this] { return id(); }),
-                                    flip()};
-                              })};
+      return ExamineReadiness{
+          u32(),
+          list<ReadinessSubject>(3,
+                                 [this] {
+                                   return ReadinessSubject{
+                                       id(),   agent(), attributes(), attributes(),
+                                       flip(), flip(),  flip(),       list<std::string>(3, [this] { return id(); }),
+                                       flip()};
+                                 }),
+          fitness().readiness};
     case 13:
       return GateUnits{list<ManagedUnit>(3,
                                          [this] {

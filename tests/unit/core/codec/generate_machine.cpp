@@ -22,7 +22,7 @@ FileState Generator::file_state() {
           flip() ? text() : std::string{},
           flip() ? digest() : std::string{},
           {digest()},
-          {RolloutDoubt{text(), id(), id()}},
+          {RolloutDoubt{text(), id(), id(), flip()}},
           text(),
           maybe<FileSurvey>([this] {
             return FileSurvey{{FilePlace{id(), text(), static_cast<PlaceKind>(below(4)), flip()}},
@@ -110,7 +110,8 @@ ControlJob Generator::control_job() {
 }
 
 ChangeFile Generator::change_file() {
-  return {static_cast<FileStep>(below(7)), digest().substr(0, 32), id(), text(), {ListedContent{id(), text()}}, {id()}};
+  return {static_cast<FileStep>(below(10)), digest().substr(0, 32), id(), text(), {ListedContent{id(), text()}}, {id()},
+          static_cast<Lag>(below(6))};
 }
 
 MachineOrder Generator::machine_order(std::size_t index) {

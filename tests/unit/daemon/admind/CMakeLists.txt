@@ -9,5 +9,5 @@ duet_test(admind_test LABEL unit
           facts/agent_facts_test.cpp facts/duetd_questions_test.cpp facts/examination_test.cpp facts/facts_test.cpp
           facts/unit_facts_test.cpp
           setup/changes_test.cpp setup/set_up_cluster_test.cpp
-          jobs/job_board_test.cpp jobs/roll_out_test.cpp
+          jobs/catch_up_test.cpp jobs/job_board_test.cpp jobs/roll_out_test.cpp
   DEPENDS admind_parts execd)

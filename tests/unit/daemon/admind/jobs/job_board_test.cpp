@@ -146,6 +146,15 @@ TEST_CASE("planned jobs: many of one kind do not displace the last of another", 
   CHECK(pair.server4.memory->state().jobs.size() == 5);
 }
 
+TEST_CASE("planned jobs: only a roll-out begins while the other node cannot be reached", "[jobs]") {
+  Cluster pair;
+  pair.server4.reachable = false;
+  const Kind kind = any_kind();
+  const ControlJob request{ControlJob::Verb::begin, {kind, "job"}, 1min};
+  CHECK(pair.server1.local->jobs().control(*pair.nodes_of(pair.server1), request).has_value() ==
+        (kind == Kind::rollout));
+}
+
 TEST_CASE("planned jobs: none begins beside a node below the floor", "[jobs]") {
   Cluster pair;
   pair.server4.facts.emplace().version = "0.5.0";

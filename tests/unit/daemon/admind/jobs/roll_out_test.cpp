@@ -2,107 +2,17 @@
 // A roll-out on real files, with an interruption before and after each of its requests.
 #include "daemon/admind/jobs/roll_out.hpp"
 
-#include <sys/stat.h>
-#include <unistd.h>
-
-#include <filesystem>
-#include <fstream>
-
-#include "core/base/digest.hpp"
-#include "core/base/text.hpp"
-#include "daemon/execd/rollout/file_steps.hpp"
-#include "platform/listed/consent.hpp"
 #include "platform/listed/survey.hpp"
-#include "platform/process/read_file.hpp"
-#include "platform/process/replaced_files.hpp"
-#include "tests/catch.hpp"
-#include "tests/prerequisites.hpp"
-#include "tests/temporary_directory.hpp"
-#include "tests/unit/daemon/admind/pair_of_nodes.hpp"
+#include "tests/unit/daemon/admind/jobs/file_hosts.hpp"
 
 namespace duet::test::rolling {
-
-struct PowerCut {};
-
-struct Host : execd::FileUsers {
-  Host() {
-    for (const char* name : {"duet", "nginx", "haproxy", "cluster"})
-      REQUIRE(mkdir(directory.file(name).c_str(), 0755) == 0);
-    std::ofstream{path} << "old";
-    std::ofstream{list} << "file app " << path << " replaceable\nfile fixed " << path << "\nfile key " << key
-                        << " replaceable\n";
-    std::ofstream{key} << "old key";
-    REQUIRE((chmod(list.c_str(), 0644) == 0 && chown(path.c_str(), 7, 8) == 0 && chmod(path.c_str(), 0640) == 0));
-  }
-  Result<execd::StepReport> test(const ReadinessList& /*list*/, const std::vector<ListedContent>& /*files*/) override {
-    return fault == "test" ? fail(Errc::invalid_config, "rejected") : Result<execd::StepReport>{of_test};
-  }
-  Result<execd::StepReport> reload(const ReadinessList& /*list*/, const std::vector<std::string>& /*names*/,
-                                   bool checked) override {
-    loaded = read_file(path).value();
-    if (checked && fault == "power") throw PowerCut{};
-    return checked && fault == "check" ? fail(Errc::refused, "no answer", "it is not active.")
-                                       : Result<execd::StepReport>{of_trial};
-  }
-  /// The contents of the kept versions of app, the newest first.
-  [[nodiscard]] std::string kept() const {
-    const auto files = list_replaced_files(directory.file("duet-execd"));
-    std::string contents;
-    for (const ReplacedFile& file : files.value()) contents += file.name == "app" ? read_file(file.path).value() : "";
-    return contents;
-  }
-  void consent() const { REQUIRE(give_first_consent(directory.path()) == true); }
-  /// Why the step is refused; empty if it is taken.
-  std::string refusal(FileStep step, const std::string& name, const char* content = "new") {
-    const auto taken = steps.take({step, "1", name, content});
-    return taken ? "" : taken.error().what;
-  }
-
-  TemporaryDirectory directory;
-  std::string key = directory.file("app.key");
-  std::string path = directory.file("app.conf");
-  std::string list = directory.file("duet/readiness.conf");
-  execd::FileSteps steps{list, directory.path(), *this};
-  std::string fault;
-  execd::StepReport of_test;
-  execd::StepReport of_trial;
-  bool omits_digests = false;
-  std::string loaded = "old";
-};
-
-struct Hosts : admind::Nodes {
-  admind::NodeAnswer ask(const std::string& node, const NodeRequestBody& request, Duration /*limit*/) override {
-    if (std::holds_alternative<ReadFile>(request))
-      return FileState{
-          true,
-          "totem {\nversion: 2\ncluster_name: c\n}\nnodelist {\nnode {\nname: a\nnodeid: 1\nring0_addr: 10.0.0.1\n}\n"
-          "node {\nname: b\nnodeid: 2\nring0_addr: 10.0.0.2\n}\n}\n",
-          {}};
-    if (messages_left-- <= 0) return fail(Errc::timeout, "the request is lost");
-    try {
-      auto answer = hosts[node].steps.take(std::get<ChangeFile>(request));
-      if (answer && hosts[node].omits_digests) answer->digests.clear();
-      if (messages_left-- <= 0) return fail(Errc::unknown_result, "the reply is lost");
-      return answer.transform([](const FileState& file) { return NodeReplyBody{file}; });
-    } catch (const PowerCut&) {
-      messages_left = 0;
-      return fail(Errc::unknown_result, "the node is off");
-    }
-  }
-  [[nodiscard]] std::string self() const override { return "a"; }
-  [[nodiscard]] bool is_self(const std::string& node) const override { return node == "a"; }
-
-  std::map<std::string, Host> hosts;
-  int messages_left = 100;
-  Lines lines;
-};
 
 TEST_CASE("roll-out: both nodes end with the new file or with the old one", "[admind][rollout]") {
   duet::test::skip_unless_root();  // the list must belong to root
   const std::string fault = GENERATE("", "test", "check", "power");
   const std::string faulty = GENERATE("a", "b");
   const int messages = GENERATE(range(0, 15));
-  const std::string second = GENERATE("", "key", "nginx/site.pem");
+  const std::string second = GENERATE("", "key", "nginx/certs/new/site.pem");
   const bool with_key = second == "key";
   CAPTURE(fault, faulty, messages, second);
   Hosts pair;
@@ -127,8 +37,10 @@ TEST_CASE("roll-out: both nodes end with the new file or with the old one", "[ad
     CHECK((found.st_uid == 7 && found.st_gid == 8 && (found.st_mode & ALLPERMS) == 0640));
     CHECK(read_file(host.path) == expected);
     CHECK(read_file(host.key) == (with_key ? expected : "old") + " key");
-    const bool is_added = stat(host.directory.file("nginx/site.pem").c_str(), &found) == 0;
-    CHECK(is_added == (second == "nginx/site.pem" && expected == "new"));
+    const bool is_added = stat(host.directory.file("nginx/certs/new/site.pem").c_str(), &found) == 0;
+    CHECK(is_added == (second.ends_with(".pem") && expected == "new"));
+    CHECK(std::filesystem::exists(host.directory.file("nginx/certs")) == is_added);
+    CHECK(RolloutRecord{host.directory.path()}.entries().empty() == (expected == "old"));
     CHECK((!is_added || (found.st_uid == 0 && (found.st_mode & ALLPERMS) == 0600)));
     CHECK(host.kept() == (expected == "new" ? "old" : ""));
     CHECK(host.loaded == expected);
@@ -182,7 +94,6 @@ TEST_CASE("roll-out: a consent covers only plain files, and a line wins", "[admi
     for (const char* name : {"nginx/../app.conf", "duet/consent", "apache2/new", "twice"})
       CHECK_THAT(host.refusal(step, name), Contains("neither a consent nor"));
   }
-  CHECK_THAT(host.refusal(FileStep::test, "nginx/deep/new"), Contains("does not exist"));
   CHECK(host.refusal(FileStep::test, "plain").empty());  // as a peer with a line for it names it
 
   // Two files with one base name, and a link that appears between the test and the installation.
@@ -195,6 +106,15 @@ TEST_CASE("roll-out: a consent covers only plain files, and a line wins", "[admi
   std::filesystem::create_symlink("plain", nginx / "late");
   CHECK_THAT(host.refusal(FileStep::install_last, "nginx/late"), Contains("symbolic link"));
   CHECK(read_file(nginx / "plain") == "old");
+}
+
+TEST_CASE("roll-out: no directory is made outside of the consent", "[admind][rollout][V15]") {
+  duet::test::skip_unless_root();
+  Host host;
+  REQUIRE(write_consent(host.directory.path(), {host.directory.file("srv/site")}));
+  CHECK_THAT(host.refusal(FileStep::test, "site/a.pem"), Catch::Contains("/srv does not exist"));
+  std::filesystem::create_directory(host.directory.file("srv"));
+  CHECK(host.refusal(FileStep::test, "site/a.pem").empty());
 }
 
 TEST_CASE("roll-out: a new node takes a fence key that it lacks, and nothing else there", "[admind][rollout][V15]") {
