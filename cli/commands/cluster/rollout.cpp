@@ -310,6 +310,7 @@ class RolloutCommand {
 
   /// The status that follows must know that the other node is behind.
   void await_lag() {
+    shell_.note("The other node is away. It catches up by itself when it is back.\n");
     for (Waiting wait{shell_, report_patience, 50ms}; wait.again();) {
       const auto view = shell_.refresh(0s);
       if (!view || !lagging_files(**view).empty()) return;

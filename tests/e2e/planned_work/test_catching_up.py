@@ -7,6 +7,7 @@ import pathlib
 import random
 import ssl
 import subprocess
+import tempfile
 import time
 
 from harness.runner import expect
@@ -16,6 +17,12 @@ PEM = "/etc/haproxy/certs/site.pem"
 HOOK = pathlib.Path(__file__).resolve().parents[3] / "examples/haproxy-pair/renewal-hook.sh"
 RENEW = "RENEWED_LINEAGE=/root/live sh /root/hook"
 SERVED = "openssl s_client -connect 10.77.0.100:8443 </dev/null 2>/dev/null | openssl x509"
+# Before OpenSSL 3.4, only this command sets the beginning of a certificate.
+AUTHORITY = ("[ca]\ndefault_ca=own\n[own]\ndatabase=index\nserial=serial\nnew_certs_dir=.\ndefault_md=sha256\n"
+             "policy=any\n[any]\ncommonName=supplied\n")
+BACKDATED = ("openssl req -new -key key -subj /CN=site -out request; openssl ca -batch -notext -config ca.conf "
+             "-create_serial -selfsign -keyfile key -in request -days 10 "
+             "-startdate $(date -ud '-80 days' +%y%m%d%H%M%SZ)")
 
 
 def _issue(c, node, days=90):
@@ -31,14 +38,14 @@ def _issue(c, node, days=90):
 
 
 def _pair(c):
-    """haproxy serves a first certificate from a new directory. That changes no configuration."""
+    """haproxy serves a certificate, in a fresh lab from a new directory. That changes no configuration."""
     c.ready("server1")
     c.pair()
     c.duet("server1", "cluster enable --all")
     for node in c.nodes:
-        c.sh(node, f"duet consent give; sed -i /8443/d {CONFIG}; rm -rf /etc/haproxy/certs")
+        c.duet(node, "consent give")
     _issue(c, "server1")
-    c.sh("server1", f"sed '/^frontend main/a bind :8443 ssl crt {PEM}' {CONFIG} >/root/draft")
+    c.sh("server1", f"sed -e /8443/d -e '/^frontend main/a bind :8443 ssl crt {PEM}' {CONFIG} >/root/draft")
     before = c.duet("server1", "export cmd").stdout
     c.duet("server1", f"rollout {CONFIG} /root/draft {PEM} /root/site.pem")
     expect(c.duet("server1", "export cmd").stdout == before, "the roll-out has changed the configuration")
@@ -139,11 +146,12 @@ def test_an_edit_in_place_arrives(c):
 def test_a_certificate_that_ends_soon(c):
     """The health warns on both nodes, until it is renewed."""
     _pair(c)
-    c.sh("server1", "cd /root; : >index; printf '[ca]\\ndefault_ca=own\\n[own]\\ndatabase=index\\nnew_certs_dir=.\\n"
-                    "rand_serial=yes\\ndefault_md=sha256\\npolicy=any\\n[any]\\nCN=supplied\\n' >ca.conf;"
-                    "openssl req -new -key live/privkey.pem -subj /CN=site -out request &&"
-                    "openssl ca -batch -notext -config ca.conf -selfsign -keyfile live/privkey.pem -in request"
-                    " -startdate $(date -ud '-80 days' +%y%m%d%H%M%SZ) -days 10 -out live/fullchain.pem")
+    with tempfile.TemporaryDirectory() as folder:
+        key = c.sh("server1", "cat /root/live/privkey.pem") + "\n"
+        for name, text in (("index", ""), ("ca.conf", AUTHORITY), ("key", key)):
+            pathlib.Path(folder, name).write_text(text, encoding="ascii")
+        old = subprocess.check_output(["sh", "-ec", BACKDATED], cwd=folder, text=True, stderr=subprocess.DEVNULL)
+    c.server1.write("/root/live/fullchain.pem", old)
     c.sh("server1", RENEW)
     for node in c.nodes:
         _await_reason(c, f"the certificate {PEM} of haproxy expires on", node)
