@@ -68,7 +68,8 @@ def _interrupted(c, node, kind):
         c.wait_online(60)
     c.wait(lambda: not c.sh(active, "ls /var/lib/duet-execd/rollout-*", check=False), 30, "the roll-out has ended", 0.3)
     c.wait_settled()
-    _expect_in_force(c, {new} if kind == "duet" else old)
+    # The command begins again if the idle node has only forgotten the tested content.
+    _expect_in_force(c, {new} if kind == "duet" or (kind == "duet-execd" and node != active) else old)
 
 
 def _roll_out(c, rounds):
