@@ -144,7 +144,7 @@ def test_an_edit_in_place_arrives(c):
 
 
 def test_a_certificate_that_ends_soon(c):
-    """The health warns on both nodes, until it is renewed."""
+    """The health warns on both nodes, until it is renewed. That refuses no reboot."""
     _pair(c)
     with tempfile.TemporaryDirectory() as folder:
         key = c.sh("server1", "cat /root/live/privkey.pem") + "\n"
@@ -155,6 +155,7 @@ def test_a_certificate_that_ends_soon(c):
     c.sh("server1", RENEW)
     for node in c.nodes:
         _await_reason(c, f"the certificate {PEM} of haproxy expires on", node)
+    c.duet("server1", "node reboot server4")
     _renew(c, "server4")
     c.wait_settled()
 
