@@ -22,7 +22,7 @@ The file says what there is. To change an object, edit its line: a *create* repl
 delete an object, remove its lines and run *duet apply -f cluster.duet --prune*.
 
 A constraint, alert or recipient without *id=* takes no other object's id. Its line means the object that the
-cluster has with the same settings, or else a new one. So give *id=* to a rule or an alert that you will edit;
+cluster has with the same settings, or else a new one. So give *id=* to an order or an alert that you will edit;
 otherwise the old one stays until *--prune*.
 
 Without *--prune*, what the file does not have stays, an alert's recipients too. Its lines may then name the
@@ -35,7 +35,8 @@ New and changed objects get the checks of *create*. *--force* on a line override
 # SYNTAX
 
 A command
-	Begins with *duet* or *pcs*, and ends with its line. A backslash at the very end continues the line.
+	Begins with *duet* or *pcs*, also after a plain *sudo*, and ends with its line. A backslash at the very end
+	continues the line.
 
 Comments
 	From a *#* at the beginning of a word.
@@ -55,6 +56,51 @@ No shell reads the file. These are refused with their line, and with exit code 6
 - Variables, pipes, redirections, several commands on a line, and other programs.
 - Commands that show, delete or act, such as *status*, *resource delete*, *resource move* and *cluster start*.
 - A curly quote, a non-breaking space or a long dash outside of quotes.
+- A file beyond the limits.
+
+What pcs exports is such a file too.
+
+# EDITING A CONSTRAINT
+
+If you change *prefers server1* to *prefers server4*, the line means a new constraint, and the old one would stay in
+force beside it. *apply* refuses that with exit code 107, and names the old one:
+
+```
+Error: the file adds location-hagroup-server4-INFINITY, and location-hagroup-server1-INFINITY would stay in force beside it
+```
+
+Add *--prune* to delete the old one, or *--force* to keep both. The refusal comes whenever a file defines a resource
+and adds a location or colocation for it, and the cluster has another that the file lacks. A group and its members
+count as one resource, and so do a clone and its content. Bans and moves do not count. A line with the id of the old
+constraint, or with only another score, replaces it without a question.
+
+A note names any other constraint that stays and may be the old form of an edited line, such as an order.
+
+# CHECKING A FILE WITHOUT A CLUSTER
+
+*duet verify cluster.duet* works wherever Duet is installed, for example in a commit hook. It needs no root, and
+reads no secret.
+
+0
+	The file is valid. *-v* adds the warnings.
+
+65
+	A line is no valid command, or names something that no earlier line makes.
+
+78
+	The configuration is not valid, for example without fencing for a node, or with an unknown parameter.
+
+The two nodes are those of the fence devices' *pcmk\_host\_map* or *pcmk\_host\_list*, or else the first two that
+the file names. Parameters are checked only for the agents that this machine has; a note names the others. Only
+*apply --dry-run* asks the nodes about their units, interfaces and fence devices.
+
+# WHAT AN EXPORT HAS
+
+*duet export cmd* leaves out what the commands add by themselves, such as the default operations of units, init
+scripts, fence devices and *ocf:duet* agents. The agents of other packages keep all their operations, because an
+upgrade of the package may change its defaults. Lines are continued at 100 columns; only a longer word exceeds that.
+
+*duet config --output-format=cmd* prints each command complete and on one line.
 
 # RUNNING AN EXPORT WITH SH
 
@@ -66,7 +112,7 @@ An export that is cut off is refused, also under *sh*: the frame and the two com
 *--force* overrides that.
 
 An export masks the path of each webhook's URL. For another cluster, write the whole URL into the file. *duet
-config --output-format=cmd* prints the commands without the frame, so a cut in that output goes unnoticed.
+config --output-format=cmd* has no frame, so a cut in that output goes unnoticed.
 
 # WHAT A FILE LEAVES ALONE
 
@@ -100,10 +146,9 @@ names each item on standard error: remove it from a file that you keep. It leave
 *maintenance-mode=false* that override nothing, because they would end a later state. A file of commands leaves
 those alone. An export as JSON has them.
 
-*duet init* and roll-outs add names to a resource's *ready-files*. If the file has no *ready-files* for that
-resource, and the same agent, the cluster's list is kept too. If the file has a list, as an export does, add each
-new certificate's name to it. Otherwise *apply* warns that the nodes no longer compare that file. An empty
-*ready-files=* removes the list.
+*duet init* adds names to a resource's *ready-files*; roll-outs change no configuration. If the file has no
+*ready-files* for that resource, and the same agent, the cluster's list is kept too. If the file's list lacks a
+name, *apply* warns that the nodes no longer compare that file. An empty *ready-files=* removes the list.
 
 Any other value in the file replaces the cluster's, even a newer one.
 
@@ -151,7 +196,8 @@ backup, because a new cluster makes new ones.
 
 # SEE ALSO
 
-*duet*(8), *duet-readiness*(7)
+*duet*(8), *duet-pcs*(7), *duet-readiness*(7)
 
 _/usr/share/doc/duet/examples/ansible/README.md_,
+_/usr/share/doc/duet/guides/configuration-file.md_,
 _/usr/share/doc/duet/reference/limits.md_

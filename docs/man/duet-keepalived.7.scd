@@ -206,8 +206,8 @@ its first election with a stand-in address from *169.254.255.0/24* or *fe80::d0e
 file. If that file prefers the other node, keepalived then preempts as usual. It is enabled at boot if it was
 before, and the permissions of its scripts are removed.
 
-The cluster is stopped and disabled. It stays in maintenance, and a later takeover replaces its resources. Changes
-made in Duet are not carried back.
+The cluster is stopped and disabled. It stays in maintenance, and a later takeover replaces its resources and ends a
+standby. Changes made in Duet are not carried back.
 
 Duet has a resource that *keepalived.conf* lacks
 	Refused. Add it there or delete it; *--force* leaves it as it is.

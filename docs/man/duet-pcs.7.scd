@@ -20,7 +20,8 @@ Carried over
 	Resources, groups, clones, constraints, location rules, defaults, fence devices and levels, sbd with disks, alerts.
 	Templates are copied into their resources. Tags are kept. Constraints on sets, tags and patterns become those of
 	single resources. Defaults whose rule selects agents or operations go to what it selects. A ban keeps the rest of
-	its lifetime. A resource that the status records as reloadable gets the operation *reload*.
+	its lifetime, also one that Pacemaker 3 has turned into a rule. A resource that the status records as reloadable
+	gets the operation *reload*.
 
 No effect
 	Tuning properties, the location of a fence device, expired bans, access roles that are not enabled.
@@ -137,6 +138,40 @@ its group: disabling the later one does not stop the earlier one.
 *constraint order set* and *constraint colocation set* store a set as constraints between pairs of resources. When
 *resource delete* removes a member, it ties that member's neighbours to each other. Duet recognises the pairs of one
 set by two signs: their ids differ only in a final number, and their score or kind is equal.
+
+## Exports of pcs
+
+*duet apply -f* takes what pcs 0.11 and 0.12 print with *--output-format=cmd*. On the old cluster:
+
+```
+for part in property 'resource defaults' 'resource op defaults' resource stonith constraint tag alert; do
+    pcs $part config --output-format=cmd
+done > cluster.duet
+```
+
+Put *pcs node attribute --output-format=cmd* first if you use node attributes. Then check the file with *duet verify
+cluster.duet*. pcs leaves out some constraints, with a warning; an import of the CIB has them.
+
+The id of an operation, a fencing level or a set of defaults
+	Not stored.
+
+*cib element description*
+	The meta attribute *description*.
+
+*constraint rule add*
+	A location rule of its own.
+
+A ban or move with an end date
+	It keeps the rest of its lifetime. Remove the line from a file that you apply again.
+
+An operation that nobody runs, such as *methods*
+	Left out, with a warning.
+
+Sets of defaults
+	Merged. Refused if two give one name different values, or if one has a rule.
+
+A value that *cibsecret* keeps
+	Refused: write the value into the file.
 
 ## Setup scripts
 

@@ -99,6 +99,10 @@ The health warns if a file in a resource's *ready-files* cannot be read, or has 
 minutes. *duet init* puts the equal files of haproxy, nginx or Apache there, by their base names in the server's
 directory. Without that, only doctor compares haproxy's configuration.
 
+Every file that a roll-out has written is compared too, without an entry in *ready-files*. The health warns at once
+if one node lacks it. Delete it on both nodes to end its comparison. Other files in its directory may differ, unless
+there are more than 48 rolled-out files: the directories with the most are then compared as a whole.
+
 The health takes the file of the serving node as right, and names the other node. For a clone, the serving node is
 the one with the address that follows the clone. If no single node serves, the health says only that the files
 differ.
@@ -106,17 +110,31 @@ differ.
 In a directory such as *conf.d*, all entries count, except names that begin with a dot or end with *~*. Links are
 followed through directories that only root can write. Storage that only the other node has mounted is skipped.
 
+# CERTIFICATES
+
+The health warns before a PEM certificate in a compared file or directory expires: 14 days or a fifth of its
+lifetime before, whichever is shorter. So a certificate for 90 days is reported after 76, and one for 6 days after
+4.8.
+
+```
+Health: WARNING - the certificate /etc/haproxy/site.pem of haproxy expires on 2027-03-01 (UTC)
+```
+
+Only the first certificate of a chain counts. A bundle of authorities, which has no key, counts by its last to
+expire. A node names the eight earliest. The warning refuses no reboot and no move. To end it, roll out a new
+certificate, or delete an unused one on both nodes.
+
 # TESTS AND FILES OF YOUR OWN
 
 List them in */etc/duet/readiness.conf* on both nodes, and name them in a resource. A line wins over a base name:
 
 ```
 file hosts /etc/hosts
-test certificate /usr/bin/openssl x509 -checkend 604800 -noout -in /etc/haproxy/site.pem
+test backend /usr/bin/curl --fail --silent --max-time 5 http://192.0.2.20/
 ```
 
 ```
-duet resource meta haproxy ready-files=haproxy.cfg,hosts ready-test=certificate
+duet resource meta haproxy ready-files=haproxy.cfg,hosts ready-test=backend
 ```
 
 A test must exit with 0 within 10 s. It runs as root, without a shell, on the idle node, or on both for a clone.
@@ -158,6 +176,7 @@ refuses them:
 *duet*(8), *duet-gate*(7), *duet-scripts*(7), *duet-stateless*(7)
 
 _/usr/share/doc/duet/guides/maintenance.md_,
+_/usr/share/doc/duet/guides/rollouts.md_,
 _/usr/share/doc/duet/reference/agents.md_,
 _/usr/share/doc/duet/reference/changes.md_,
 _/usr/share/doc/duet/reference/storage.md_

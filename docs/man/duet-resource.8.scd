@@ -30,6 +30,10 @@ examples, add *--help* to a command.
 *duet resource meta* _ID_ name=value...
 	Set meta attributes of a resource, group or clone. An empty value removes the attribute.
 
+*duet resource description* _ID_ _TEXT_
+	Describe a resource, group, clone or fence device. The text is its meta attribute _description_; an empty one removes
+	that. *stonith description* and *cib element description* are the same command.
+
 *duet resource delete* _ID_... [--no-stop] [--if-exists]
 	Stop resources or whole groups and delete them. If that fails, they are enabled again.
 
@@ -185,7 +189,8 @@ examples, add *--help* to a command.
 	Test _FILE_ on both nodes, put it in the place of _NAME_, and reload the service. If the service then fails, the old
 	file is put back. _NAME_ is a path, the base name of one file, or a name from /etc/duet/readiness.conf. Root on each
 	node must have consented, or have marked the file as *replaceable* there. A path that does not exist is added with
-	mode 0600, and joins the resource's *ready-files*. With *--dry-run*, only test it. Up to four files, such as a
+	mode 0600, with its directories. The nodes compare the file from then on. The command waits for a planned job. A node
+	that is away catches up when it is back. With *--dry-run*, only test it. Up to four files, such as a
 	certificate and its key, change together. A doubt about the new content ends the
 	command with 107 and the old files, unless *--force* is given. It is only a warning for a service that is down, and, without
 	*--safe*, for a copy of one node's present file. See *duet-rollout*(7).
@@ -260,6 +265,9 @@ _/var/lib/heartbeat/trace\_ra_) or in *trace_file*. Traces contain secret parame
 
 *duet constraint location add* _ID_ _RESOURCE_ _NODE_ _SCORE_ [role=_ROLE_] [resource-discovery=_MODE_]
 	Add a location constraint with the given id.
+
+*duet constraint rule add* _CONSTRAINT_ [id=_ID_] [role=_ROLE_] [score=_SCORE_|score-attribute=_NAME_] _EXPRESSION_
+	Add a further location rule for the resource of a rule, as in pcs 0.11. It becomes a constraint of its own.
 
 *duet constraint location delete* _ID_...
 	Delete location constraints.

@@ -24,7 +24,43 @@ duet rollout /etc/haproxy/haproxy.cfg /root/draft.cfg
   old file is put back and reloaded; until then clients are affected. An unmanaged service is not restarted.
 . The other node replaces its file. If the service runs on both, each has its trial.
 
-During a move, the command waits up to 60 s for the service to start.
+Without a check, a file after which the service only answers with errors passes the trial. The command warns of
+that.
+
+During a move, the command waits up to 60 s for the service to start. From then on the nodes compare the file.
+
+# WHILE A NODE IS AWAY
+
+If the other node is stopped or lost, this one takes steps 1 to 3 alone, and records the content. If that node goes
+away during the roll-out, the command begins again. Back in the cluster, the node catches up by itself. It gets the
+recorded content, even if the file here was edited since; after several roll-outs, the newest of each file. Its own
+consent and tests apply, and a trial if the service runs there, also in maintenance. Doubts no longer stop it. Files
+that were rolled out together arrive together.
+
+Until then the health says that the node is behind, and a command that would move the service there needs *--force*.
+A failover is never held back. The record outlasts reboots of either node, but this node must be in the cluster for
+the other to catch up.
+
+server4 is behind with the roll-out of NAME
+	Bring that node back.
+
+\...: it does not allow that file to be written
+	Give the consent there, for the same path. The node goes on within 15 s.
+
+\...: the file fails the test there
+	*duet rollout NAME FILE --dry-run* shows the complaint. After a repair, the node goes on within 15 s.
+
+\...: the file has failed its installation or trial there
+	The node has its old file, and does not try again. Repair it, and repeat the roll-out.
+
+NAME has changed on both server1 and server4
+	Nothing was overwritten. On the node with the right version: *duet rollout PATH PATH*.
+
+A node can be behind with 256 files and 16 MiB; past that, a roll-out is refused. The contents are in
+*/var/lib/duet-execd/owed*, for root alone, and in no report or backup. *duet cluster destroy* deletes them.
+
+Duet may also report a change on both nodes if you edit a file in place while the other node is away, and the nodes
+had neither rolled out that file nor listed it by itself in *ready-files*. Edit a copy instead.
 
 # CONSENT
 
@@ -57,7 +93,8 @@ These findings fail a roll-out, however the service is reloaded:
   *reload* line that only uses haproxy's runtime API therefore fails.
 - A process has a bind mount of the single file, as containers often do. Such a mount keeps the old content. Mount
   the directory instead.
-- A certificate is not valid today, or does not match its key.
+- A certificate is not valid today, or does not match its key. In a bundle of authorities, one valid certificate is
+  enough.
 
 A roll-out also stops if Duet cannot tell that the new content works. Messages call that a doubt. The command ends
 with exit code 107, and both nodes have their old file. *--force* goes on: it still runs the tests and the trial,
@@ -114,20 +151,22 @@ gets all or none:
 duet rollout haproxy.cfg /root/draft.cfg /etc/haproxy/site.pem /root/site.pem
 ```
 
-A new file belongs to root, has mode 0600, and joins the compared files. A failed trial removes it. Duet refuses a
-roll-out after which an unencrypted PEM key and its certificate would no longer match. The haproxy example has a
-hook for certbot.
+A new file belongs to root, and has mode 0600. Missing directories within the consent are made with mode 0755. A
+failed trial removes both. Duet refuses a roll-out after which an unencrypted PEM key and its certificate would no
+longer match. The haproxy example has a hook for certbot.
 
 # INTERRUPTIONS AND LIMITS
 
 After an interruption, such as a power cut, a file on trial is put back before the cluster starts anything on that
 node. A file that has passed stays only if the other node has it too. Until that node can be asked, the health names
-the unfinished roll-out. A move during the trial also puts the old file back; repeat the command.
+the unfinished roll-out; a further roll-out meanwhile keeps the file, and has the other node catch up with it. A
+move during the trial also puts the old file back. The command then begins again, as it does if the other node
+cannot be reached, up to eight times.
 
 If the nodes differ, roll out the good file in its place: *duet rollout haproxy.cfg /etc/haproxy/haproxy.cfg*.
 
-A roll-out has up to four files, of at most 512 KiB in all. An empty file needs *--force*. Both nodes must be in the
-cluster.
+A roll-out has up to four files, of at most 512 KiB in all. An empty file needs *--force*. The node on which you
+type the command must be in the cluster.
 
 # THE FILES OF A REPLACED NODE
 

@@ -86,7 +86,8 @@ Nothing is taken over without fencing:
 The kernel of a frozen node still answers for its addresses, and so does a switch that answers from its table. The
 survivor then asks the peer's *duet-admind*. Once that has been silent for the detection time too, the peer's answer
 stops counting. This applies only where no fencing can come: fencing is disabled, no device covers the peer, or an
-attempt has failed. The nodes must be paired.
+attempt has failed. The nodes must be paired. A filter that drops all IP packets between the nodes looks the same,
+so the service then runs on both, as it would under keepalived.
 
 ## A lost carrier
 

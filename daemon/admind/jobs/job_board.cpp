@@ -94,7 +94,8 @@ Result<PlannedJob> JobBoard::begin(Nodes& nodes, PlannedJob job, Duration limit)
   jobs_.push_back({job, true});
   own_deadline_ = hooks_.now() + limit;
   lock.unlock();
-  const auto won = contend(nodes, job.id);
+  auto won = contend(nodes, job.id);
+  if (!won && job.kind == PlannedJob::Kind::rollout && is_away(won.error())) won = {};  // that node catches up
   lock.lock();
   is_saved_ = false;
   if (!won) {
@@ -211,7 +212,10 @@ void JobBoard::keep_up(Nodes& nodes) {
 Result<void> JobBoard::check_step(PlannedJob::Kind kind) const {
   const std::lock_guard lock{mutex_};
   for (const KeptJob& kept : jobs_) {
-    if (kept.is_own && kept.job.is_running() && kept.job.kind != kind) return job_in_progress(kept.job);
+    const bool forms_cluster =
+        kept.job.kind == PlannedJob::Kind::replacement && kind == PlannedJob::Kind::corosync_change;
+    if (kept.is_own && kept.job.is_running() && kept.job.kind != kind && !forms_cluster)
+      return job_in_progress(kept.job);
   }
   return {};
 }

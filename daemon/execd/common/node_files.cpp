@@ -15,6 +15,7 @@
 #include "core/setup/setup_check.hpp"
 #include "daemon/execd/common/file_check.hpp"
 #include "daemon/execd/common/key_privacy.hpp"
+#include "platform/listed/rolled_out.hpp"
 #include "platform/process/listing.hpp"
 
 namespace duet::execd {
@@ -107,6 +108,20 @@ Result<void> NodeFiles::finish() const {
   }
   if (own_files->has("destroying")) return finish_destroy(*own_files);
   return {};
+}
+
+Result<BootId> NodeFiles::rejoin_note() const {
+  constexpr std::size_t longest = 128;
+  const auto text = DurableDirectory::open(lib_, own_directory).and_then([](const DurableDirectory& own_files) {
+    return own_files.read("rejoin", longest);
+  });
+  if (!text && !is_missing(text.error())) return std::unexpected{text.error()};
+  return BootId{text.value_or("")};
+}
+
+Result<void> NodeFiles::set_rejoin_note(const BootId& boot) const {
+  const auto own_files = DUET_TRY(own());
+  return boot == BootId{} ? own_files.remove("rejoin") : own_files.write("rejoin", boot.get(), 0600);
 }
 
 Result<void> NodeFiles::remove_staged() const {
@@ -232,7 +247,7 @@ Result<void> NodeFiles::keep_state(const DurableDirectory& own_files) const {
     const auto kept = DUET_TRY(DurableDirectory::make(own_files.path(), state_kept, 0700));
     DUET_TRY(state->move_all(kept));
   }
-  return {};
+  return RolloutRecord{lib_}.clear();
 }
 
 Result<void> NodeFiles::retire_state() const {

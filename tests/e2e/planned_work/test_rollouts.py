@@ -68,7 +68,8 @@ def _interrupted(c, node, kind):
         c.wait_online(60)
     c.wait(lambda: not c.sh(active, "ls /var/lib/duet-execd/rollout-*", check=False), 30, "the roll-out has ended", 0.3)
     c.wait_settled()
-    _expect_in_force(c, {new} if kind == "duet" else old)
+    # The command begins again if the idle node has only forgotten the tested content.
+    _expect_in_force(c, {new} if kind == "duet" or (kind == "duet-execd" and node != active) else old)
 
 
 def _roll_out(c, rounds):
@@ -131,16 +132,14 @@ def test_no_ok_after_a_broken_rollout(c):
 
 
 def test_a_move_does_not_blame_the_file(c):
-    """The service leaves its node during the trial. The roll-out says so, and succeeds when it is repeated."""
+    """The service leaves its node during the trial. The roll-out says so, and repeats itself."""
     _roll_out(c, [("server1", "good")])
-    old, new = _files(c), _draft(c, "server1")
+    new = _draft(c, "server1")
     c.sh("server1", f"(until cmp -s /root/draft {CONFIG}; do sleep 0.02; done; duet resource move hagroup server4) "
                     ">/dev/null 2>&1 &")
-    done = c.duet("server1", COMMAND, check=False)
+    done = c.duet("server1", COMMAND)
     expect("has moved or stopped haproxy" in done.stderr and "does not work" not in done.stderr, str(done))
     c.wait_served("server4")
-    _expect_in_force(c, old)
-    c.duet("server1", COMMAND)
     _expect_in_force(c, {new})
 
 
