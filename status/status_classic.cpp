@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The layout of pcs 0.9 with Pacemaker 1.1.18, for eyes and scripts of CentOS 7 (cli.md 4.1).
+// The layout of pcs 0.9 with Pacemaker 1.1.18, for eyes and scripts of CentOS 7 (docs/reference/status.md).
 
 #include <algorithm>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Line forms that both layouts of the status share (cluster-semantics 13.2).
+// Line forms that both layouts of the status share (docs/reference/status.md).
 #pragma once
 
 #include <string>

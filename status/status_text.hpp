@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The status as text, in two layouts (cli.md 4). Pure but for the caller's time zone.
+// The status as text, in two layouts (docs/reference/status.md). Pure but for the caller's time zone.
 #pragma once
 
 #include <map>

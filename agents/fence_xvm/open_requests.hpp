@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // OpenRequests: what hosts may still have queued for a callback port, as the agents of a node pass it on to each other.
-// It matters only for hosts that do not name the run (docs/protocol/fence-xvm.md). Pure; stored byte for byte, and all
+// It matters only for hosts that do not name the run (fence-xvm.md). Pure; stored byte for byte, and all
 // zero for a port that was never used.
 #pragma once
 

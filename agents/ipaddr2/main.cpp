@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // ocf:duet:IPaddr2, a virtual IP address. Called with the action as its only argument; the parameters are in the
-// environment (cluster-semantics 1). duet-execd also calls it for many resources at once (ocf_batch.hpp).
+// environment (agents.md 1). duet-execd also calls it for many resources at once (ocf_batch.hpp).
 #include <fcntl.h>
 #include <unistd.h>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Two programs for dlm_controld, the daemon of the kernel's lock manager (docs/adr/0051-dlm.md). The OCF resource
+// Two programs for dlm_controld, the daemon of the kernel's lock manager (0051-dlm.md). The OCF resource
 // agent controld starts, stops and monitors the daemon. The daemon runs dlm_stonith to have a lost node fenced.
 
 #include <algorithm>

@@ -37,7 +37,7 @@ class AgentCatalog {
   /// The unit for which this name stands, if it is an alias.
   [[nodiscard]] virtual std::string own_name(const std::string& unit) { return unit; }
   /// Runs the agent's meta-data (as the caller, with a time-out). systemd units get the fixed actions of
-  /// cluster-semantics 2.1. Errors: it cannot be run, or what it prints is no metadata.
+  /// agents.md 2.1. Errors: it cannot be run, or what it prints is no metadata.
   [[nodiscard]] virtual Outcome<AgentMetadata> metadata(const AgentRef& agent) = 0;
   /// Lets the agent look at the parameters of `id` (validate-all, run as the caller). Units and init scripts have none:
   /// nothing is checked. Errors: it refuses them, with its reason; it cannot be run.

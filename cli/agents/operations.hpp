@@ -13,7 +13,7 @@ namespace duet::cli {
 /// Errors: as to_operation(); same action and interval twice.
 [[nodiscard]] Outcome<std::vector<Operation>> typed_operations(const std::vector<OperationWords>& typed);
 
-/// The typed operations and the agent's defaults (cluster-semantics 13.4): start, stop and, if none was typed,
+/// The typed operations and the agent's defaults (agents.md 1.5): start, stop and, if none was typed,
 /// monitors; `monitors_only` for --no-default-ops.
 [[nodiscard]] Outcome<std::vector<Operation>> with_default_operations(const std::vector<OperationWords>& typed,
                                                                       const AgentMetadata& metadata,

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The rule of docs/safe-changes.md. A command is to blame for a service that is down at its end, unless that service
+// The rule of changes.md. A command is to blame for a service that is down at its end, unless that service
 // would also be down if the command did only what it asks for.
 
 #include <algorithm>

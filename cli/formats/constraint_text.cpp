@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Constraints as text, in the layout of pcs 0.11 (cluster-semantics 13.5).
+// Constraints as text, in the layout of pcs 0.11 (docs/reference/status.md).
 #include "cli/formats/constraint_text.hpp"
 
 #include <algorithm>

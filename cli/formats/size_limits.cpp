@@ -153,7 +153,7 @@ Outcome<void> check_config_size(const ClusterConfig& config, std::size_t encoded
 std::string size_limits_advice() {
   return formatted(
       "reduce it to at most {} resources, {} constraints of each kind and {} MiB; all limits are in "
-      "/usr/share/doc/duet/limitations.md",
+      "/usr/share/doc/duet/reference/limits.md",
       limits::resources, limits::constraints, limits::config_size >> 20U);
 }
 

@@ -10,7 +10,7 @@
 
 namespace duet::cli {
 
-/// Help of one command (cli.md 6), followed by the commands below it, if there are any.
+/// Help of one command (duet(8), HELP), followed by the commands below it, if there are any.
 [[nodiscard]] std::string command_help(CommandTable table, const Command& command);
 /// The commands of a group such as "resource group", one line each.
 [[nodiscard]] std::string group_help(CommandTable table, std::string_view prefix);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Secrets do not travel in changes of the configuration (protocol.md 11).
+// Secrets do not travel in changes of the configuration (replication.md 11).
 #pragma once
 
 #include <functional>

@@ -13,7 +13,7 @@ namespace duet {
 
 /// The configuration after one edit. Errors: not_found, exists (with the difference), unchanged (asked for is what is),
 /// dangerous (needs `confirmed`, the administrator's --yes), invalid_argument (the result would have an error that was
-/// not there before). Each says what, why and how to mend it, in the words of cli.md section 7.
+/// not there before). Each says what, why and how to mend it, in the words of messages.md.
 [[nodiscard]] Result<ClusterConfig> apply_edit(const ClusterConfig& config, const ConfigEdit& edit,
                                                bool confirmed = false);
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What several edits share: answers in the words of cli.md section 7, differences, removal with everything that refers.
+// What several edits share: answers in the words of messages.md, differences, removal with everything that refers.
 #pragma once
 
 #include <string>

@@ -9,7 +9,7 @@
 
 namespace duet {
 
-/// [A-Za-z0-9_.-]{1,64}, no leading dot or dash (security.md SEC-AGENT 1).
+/// [A-Za-z0-9_.-]{1,64}, no leading dot or dash (SEC-AGENT 1).
 [[nodiscard]] bool is_agent_name(std::string_view name);
 
 /// The unit of `systemd:TYPE`: `.service` is added unless the name ends in a kind of unit that can be a resource.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Secrets of agents' parameters, as each node keeps them for itself (protocol.md 11): the configuration, its history
+// Secrets of agents' parameters, as each node keeps them for itself (replication.md 11): the configuration, its history
 // and the messages of the cluster hold references only. The file has a line for each, the newest first: REFERENCE
 // VALUE.
 #pragma once

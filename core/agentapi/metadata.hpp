@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Meta-data of agents (cluster-semantics 1.5): XML that a program printed, so it is foreign input. Parsed without
+// Meta-data of agents (agents.md 1.5): XML that a program printed, so it is foreign input. Parsed without
 // entities, DTD, network, with bounds on size and depth (SEC-HOST 4). Its own library: agents must not load libxml2.
 #pragma once
 

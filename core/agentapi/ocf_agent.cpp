@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Parsing of what a manager passes to an agent (cluster-semantics 1.2) and text that goes back.
+// Parsing of what a manager passes to an agent (agents.md 1.2) and text that goes back.
 #include "core/agentapi/ocf_agent.hpp"
 
 #include <algorithm>

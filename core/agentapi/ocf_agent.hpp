@@ -11,7 +11,7 @@
 
 namespace duet {
 
-/// Exit codes of OCF actions (cluster-semantics 1.3).
+/// Exit codes of OCF actions (agents.md 1.3).
 enum class OcfExit : int {
   success = 0,           ///< done; monitor: running
   generic = 1,           ///< failed; monitor: active but broken

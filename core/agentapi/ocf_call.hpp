@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The manager's side of the OCF and LSB interfaces: what an agent is given and what its exit code and output mean
-// (cluster-semantics 1.2 - 1.4, 3). The agent's side is ocf_agent.hpp.
+// (agents.md 1.2 - 1.4, 3). The agent's side is ocf_agent.hpp.
 #pragma once
 
 #include <cstdint>
@@ -53,7 +53,7 @@ struct OcfCall {
 /// there is none.
 [[nodiscard]] std::string exit_reason(std::string_view output);
 
-/// The lines that a fence agent reads from stdin: action and every parameter (cluster-semantics 4.1). Error:
+/// The lines that a fence agent reads from stdin: action and every parameter (agents.md 4.1). Error:
 /// invalid_argument for a newline or NUL in a value: it would become another parameter.
 [[nodiscard]] Result<std::string> stonith_input(std::string_view action,
                                                 const std::map<std::string, std::string>& parameters);

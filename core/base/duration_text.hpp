@@ -10,7 +10,7 @@
 
 namespace duet {
 
-/// "30" (seconds), "30s", "2min", "500ms", "1h", also `sec m hr us d`; case does not matter (cluster-semantics 1.5).
+/// "30" (seconds), "30s", "2min", "500ms", "1h", also `sec m hr us d`; case does not matter (agents.md 1.5).
 /// ISO 8601 too, in whole units up to days: "PT5M", "P1DT12H"; years and months only as 0, their length is not fixed.
 /// Range 0 .. 10 years. Error: Errc::invalid_argument with the allowed forms.
 [[nodiscard]] Result<Duration> parse_duration(std::string_view text);

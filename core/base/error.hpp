@@ -8,7 +8,7 @@
 
 namespace duet {
 
-/// Closed set of what can go wrong. The command line maps each to an exit code (cli.md section 1).
+/// Closed set of what can go wrong. The command line maps each to an exit code (duet(8), EXIT STATUS).
 enum class Errc : std::uint8_t {
   invalid_argument,  ///< input refused: syntax, type, range (64)
   not_found,         ///< no such object (105)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Configurations and commits as bytes, and the hash chain over them (docs/protocol/store.md). Equal configurations give
+// Configurations and commits as bytes, and the hash chain over them (store.md). Equal configurations give
 // equal bytes: no map fields, fields in order of their numbers. Pure; from any thread.
 #pragma once
 

@@ -29,7 +29,7 @@ DUET_DECLARE_MESSAGE(ClusterConfig);
 DUET_DECLARE_MESSAGE(ConfigPosition);
 DUET_DECLARE_MESSAGE(ConfigEntry);
 
-/// File name of an agent: letters, digits, '_', '.', '-', no leading dot or dash (security.md SEC-AGENT 1).
+/// File name of an agent: letters, digits, '_', '.', '-', no leading dot or dash (SEC-AGENT 1).
 void take_agent_name(Check& check, const char* field, const std::string& wire, std::string& out);
 /// As duet::unit_name() takes it: it becomes part of a path and holds no slash.
 void take_unit_name(Check& check, const char* field, const std::string& wire, std::string& out);

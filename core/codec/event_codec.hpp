@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The content of the event file (docs/protocol/store.md): a sequence of records, each with its own checksum.
+// The content of the event file (docs/internals/protocol/store.md): a sequence of records, each with its own checksum.
 #pragma once
 
 #include <cstddef>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Orders between duetd and duet-execd as bytes: the bodies of frames (docs/protocol/local-ipc.md); framing is the
+// Orders between duetd and duet-execd as bytes: the bodies of frames (local-ipc.md); framing is the
 // connection's. Pure; from any thread.
 #pragma once
 

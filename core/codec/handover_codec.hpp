@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The handover, and the farewell that a clean leave puts in its place, as bytes (docs/protocol/store.md).
+// The handover, and the farewell that a clean leave puts in its place, as bytes (docs/internals/protocol/store.md).
 #pragma once
 
 #include <optional>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Records of the store as bytes with a type number (docs/protocol/store.md). Row digests and their chain are the
+// Records of the store as bytes with a type number (store.md). Row digests and their chain are the
 // store's. Pure; from any thread.
 #pragma once
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Orders of duet-admind to duet-execd and the replies as bytes: the bodies of frames (docs/protocol/local-ipc.md);
+// Orders of duet-admind to duet-execd and the replies as bytes: the bodies of frames (local-ipc.md);
 // framing is the connection's. Pure; from any thread.
 #pragma once
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What one duet-admind asks of another and its replies, as bytes: the bodies of frames inside TLS
-// (docs/protocol/administration.md); and what it keeps on its disk. Pure; from any thread. Requests and replies may
+// (administration.md); and what it keeps on its disk. Pure; from any thread. Requests and replies may
 // hold keys and passwords: whoever has their bytes wipes them.
 #pragma once
 
@@ -13,7 +13,7 @@
 
 namespace duet {
 
-inline constexpr std::size_t node_body_max = 1024 * 1024;   ///< security.md SEC-TLS 5
+inline constexpr std::size_t node_body_max = 1024 * 1024;   ///< SEC-TLS 5
 inline constexpr std::size_t stranger_body_max = 4 * 1024;  ///< before the sender is known, SEC-TLS 4
 
 [[nodiscard]] Bytes encode(const NodeRequest& request);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Requests of the command line to duet-admind and its replies as bytes: the bodies of frames
-// (docs/protocol/administration.md); framing is the connection's. Pure; from any thread. A request may hold a password:
+// (administration.md); framing is the connection's. Pure; from any thread. A request may hold a password:
 // whoever has its bytes wipes them.
 #pragma once
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Header of the stream: written and read by field; its layout is the table in docs/protocol/stream.md.
+// Header of the stream: written and read by field; its layout is the table in docs/internals/protocol/stream.md.
 #include "core/codec/stream_codec.hpp"
 
 #include <algorithm>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Messages of the replicated stream as bytes (docs/protocol/stream.md). Pure; from any thread.
+// Messages of the replicated stream as bytes (docs/internals/protocol/stream.md). Pure; from any thread.
 #pragma once
 
 #include <cstddef>
@@ -11,7 +11,7 @@
 
 namespace duet {
 
-/// Bytes before the body: fixed-width little-endian fields, see docs/protocol/stream.md.
+/// Bytes before the body: fixed-width little-endian fields, see docs/internals/protocol/stream.md.
 inline constexpr std::size_t stream_header_size = 80;
 /// Longest message that decode_stream() accepts. Header and body; a snapshot chunk fits with room to spare.
 inline constexpr std::size_t stream_message_max = stream_header_size + limits::stream_body;

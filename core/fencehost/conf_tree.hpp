@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// The language of fence_virt.conf as a tree: reading with the original's rules (fence-virt.md 4.1), looking up, editing
-// for the interactive configuration, and writing. Pure.
+// The language of fence_virt.conf as a tree: reading with the original's rules (fence_virt.conf(5)), looking up,
+// editing for the interactive configuration, and writing. Pure.
 //
 //   item := IDENT = "STRING" ;   |   IDENT { item* }   |   IDENT = "STRING" { item* }
 #pragma once

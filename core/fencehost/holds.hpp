@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Holds: a node that its host has paused for a job is silent, but has not failed. Its power-off is deferred for a
-// bounded time, and after the node has resumed, until the nodes have had time to rejoin (docs/fence-devices.md). Pure.
+// bounded time, and after the node has resumed, until the nodes have had time to rejoin (fence-host.md). Pure.
 #pragma once
 
 #include <cstdint>

@@ -41,16 +41,16 @@
 
 namespace duet::fencehost {
 
-inline constexpr std::size_t unproven_calls_max = 4;  ///< security.md 6.2
+inline constexpr std::size_t unproven_calls_max = 4;  ///< security-rules.md 4.2
 inline constexpr std::size_t calls_max = 128;         ///< connections at once, those that wait for a lane included
 inline constexpr std::size_t calls_of_one_max = 8;    ///< of them, to one address: a node has one peer to fence
 inline constexpr std::size_t queue_max = 512;         ///< call-backs not begun yet
 inline constexpr std::size_t unsigned_max = 64;       ///< accepted connections whose request is not complete
 inline constexpr std::size_t runs_max = 1024;         ///< runs of agents remembered; the oldest finished go first
 inline constexpr std::size_t failing_max = 256;       ///< addresses remembered as failing
-inline constexpr Duration callback_limit = 2s;        ///< to connect and to challenge us; security.md 6.2
+inline constexpr Duration callback_limit = 2s;        ///< to connect and to challenge us; security-rules.md 4.2
 inline constexpr Duration patience = 250ms;           ///< ... while others wait. A LAN answers in 10 ms
-inline constexpr Duration proof_limit = 1s;           ///< response to our challenge, in the lane: protocol.md 8
+inline constexpr Duration proof_limit = 1s;           ///< response to our challenge, in the lane: replication.md 8
 inline constexpr Duration query_limit = 2s;           ///< V40: the hypervisor does not answer
 inline constexpr Duration list_limit = 5s;            ///< a list of 10,000 domains
 inline constexpr Duration hold_poll = 250ms;          ///< between two look-ups of a power-off that is held

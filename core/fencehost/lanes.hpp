@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// Lanes: in each, one power action at a time (protocol.md 8, S5). A request takes its lane before it is asked to prove
-// that its sender is still there; so of two nodes that fence each other, the second can no longer answer. A holder
-// whose time is up keeps its lane: the hypervisor may still do what it was told. Until it gives the lane back, nobody
-// gets it or waits for it. Pure.
+// Lanes: in each, one power action at a time (replication.md 8, S5). A request takes its lane before it is asked to
+// prove that its sender is still there; so of two nodes that fence each other, the second can no longer answer. A
+// holder whose time is up keeps its lane: the hypervisor may still do what it was told. Until it gives the lane back,
+// nobody gets it or waits for it. Pure.
 #pragma once
 
 #include <cstddef>

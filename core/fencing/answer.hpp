@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the exit code of a fence agent's `status` says (cluster-semantics 4.1).
+// What the exit code of a fence agent's `status` says (agents.md 4.1).
 #pragma once
 
 #include <cstdint>

@@ -48,7 +48,7 @@ FenceRequest request_for(const FenceInputs& in, CauseKind cause, std::string why
 }
 
 /// Returns the fencing that the scheduler demands for a failed stop, on-fail=fence or a request of the lock manager
-/// DLM. These are the causes S4(b), (d) and (h) in docs/invariants.md.
+/// DLM. These are the causes S4(b), (d) and (h) in docs/internals/invariants.md.
 Cause demanded_cause(const FenceInputs& in) {
   if (in.demand == nullptr || in.target.state.evidence || !in.self.fresh) return std::nullopt;
   // If a stop has failed on both nodes, the node that failed first is normally being powered off by now. Otherwise the

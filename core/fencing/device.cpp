@@ -83,7 +83,7 @@ Duration longest_level_delay(const ClusterConfig& config, const DeviceLevel& lev
 }
 
 /// Fixed part plus a share of the rest up to pcmk_delay_max, in whole seconds as the field does
-/// (cluster-semantics 11.5).
+/// (agents.md 4.4).
 Duration configured_delay(const FenceDevice& device, const Node& target, std::string_view salt) {
   const auto [base, max] = delay_range(device, target);
   QuickDigest digest;

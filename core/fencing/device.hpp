@@ -20,7 +20,7 @@ struct DeviceStep {
   ObjectId device;
   std::string agent;
   std::string plug;       ///< by which the device knows the target; also if the agent is not told
-  Attributes parameters;  ///< for the agent: no pcmk_*, exactly one of plug and port (cluster-semantics 4.3)
+  Attributes parameters;  ///< for the agent: no pcmk_*, exactly one of plug and port (agents.md 4.3)
   std::string off_action = "off";
   std::string on_action = "on";
   std::string status_action = "status";

@@ -10,7 +10,7 @@
 //   PowerStates     the status queries, also those of the node's other components
 //
 // A result counts only for the boot that it aimed at, and only if nothing was heard of that boot after the dispatch
-// (protocol.md 7). Local; pure.
+// (replication.md 7). Local; pure.
 #pragma once
 
 #include <functional>

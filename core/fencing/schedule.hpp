@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // When a power-off may begin. If two nodes fence each other, one must be off before the other strikes (S5), so each
-// gives its orders only in windows at the start of its own slots. docs/fencing.md has a row for each Rule.
+// gives its orders only in windows at the start of its own slots. fencing-schedule.md has a row for each Rule.
 //
 //   slot, from the loss   0          1              2          3           4          5           6 ...
 //   belongs to            favoured   not favoured   lower id   higher id   lower id   higher id   lower id

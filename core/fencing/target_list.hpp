@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What a fence agent prints for `list`: the machines that its device can switch (cluster-semantics 4.1).
+// What a fence agent prints for `list`: the machines that its device can switch (agents.md 4.1).
 #pragma once
 
 #include <string>

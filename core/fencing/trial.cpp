@@ -168,7 +168,7 @@ void DeviceTrial::collect_plugs() {
   for (const Node& node : config_.nodes) {
     if (!usable_for(config_, device_, agent(), node)) continue;
     for (DeviceStep& step : device_steps(config_, device_, node, agent())) {
-      // Without a map the device is for those nodes that it lists (cluster-semantics 4.2, dynamic-list).
+      // Without a map the device is for those nodes that it lists (agents.md 4.2, dynamic-list).
       if (!device_names(device_, node) && !listed_.empty() && !lists(listed_, step.plug)) continue;
       const std::string name = step.plug;
       plugs_.push_back({node.id, node.name, name, std::move(step)});

@@ -8,7 +8,7 @@ namespace duet {
 
 inline constexpr std::string_view left_cleanly_text = "it left the cluster cleanly";
 
-/// State of a node in the words of the originals, in their order of test (cluster-semantics 13.2).
+/// State of a node in the words of the originals, in their order of test (docs/reference/status.md).
 [[nodiscard]] NodeStatus node_status(const ClusterView& view, const Node& node);
 /// With `only`, of the instance for that node.
 [[nodiscard]] ItemStatus primitive_status(const ClusterView& view, const Plan& plan, const Primitive& primitive,

@@ -9,7 +9,7 @@
 
 namespace duet::keepalived {
 
-/// In the format of docs/scripts.md, without line ends. The names in them depend only on this file, and are those that
+/// In the format of duet-scripts(7), without line ends. The names in them depend only on this file, and are those that
 /// the imported commands use. A script that nothing tracks or calls is left out.
 /// Both nodes must permit each name. So those of `needed` that this file lacks get a line with /bin/true: pass
 /// script_names() of the other node's file. An entry of another form is ignored, so they may come from the other node.

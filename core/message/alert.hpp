@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Local requests to duet-alertd and duet-alert-runner (docs/protocol/local-ipc.md). A connection carries one request.
+// Local requests to duet-alertd and duet-alert-runner (local-ipc.md). A connection carries one request.
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Orders from duetd to duet-execd and what comes back (protocol.md 9). Typed: no command line, no path.
+// Orders from duetd to duet-execd and what comes back (replication.md 9). Typed: no command line, no path.
 #pragma once
 
 #include <cstdint>

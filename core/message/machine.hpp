@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Orders from duet-admind to duet-execd about the machine itself, and what comes back (protocol.md 9). Typed: no path
-// to open, no command, and no unit to start.
+// Orders from duet-admind to duet-execd about the machine itself, and what comes back (replication.md 9). Typed: no
+// path to open, no command, and no unit to start.
 #pragma once
 
 #include <cstddef>

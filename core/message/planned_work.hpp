@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The requests for client lists, reboots, roll-outs and reports. They pass from the command line through duet-admind to
-// duet-execd of either node (docs/protocol/administration.md).
+// duet-execd of either node (docs/internals/protocol/administration.md).
 #pragma once
 
 #include <cstddef>
@@ -91,7 +91,7 @@ enum class FileStep : std::uint8_t {
   keep,
   restore,
   supply,  ///< writes one file at once, without test and reload; only on a node that manages no resource yet
-  // For a roll-out while the other node is away (docs/adr/0061-catching-up.md).
+  // For a roll-out while the other node is away (docs/internals/adr/0061-catching-up.md).
   owe,        ///< keeps the files that have passed `install_first`, and records their content for the other node
   read_owed,  ///< the reply has the recorded content of one file
   note_lag,   ///< why the other node still lacks the content of this change; Lag::none drops the record

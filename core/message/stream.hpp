@@ -89,7 +89,7 @@ struct ReportedFailures {
   bool hard_ban = false;
 };
 
-/// The new member's own truth, right after it has the snapshot: authoritative for its own node (protocol.md 6).
+/// The new member's own truth, right after it has the snapshot: authoritative for its own node (replication.md 6).
 /// In parts of at most report_part items each, so that it fits into messages whatever the number of resources.
 struct JoinReport {
   std::vector<ReportedOp> operations;

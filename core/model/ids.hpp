@@ -13,7 +13,7 @@ namespace duet {
 /// corosync's node id, 1 .. 2^32-1 (A10).
 using NodeId = Strong<struct NodeIdTag, std::uint32_t>;
 
-/// One power-on life of a node: 64 hexadecimal digits (protocol.md 1). Empty = not known.
+/// One power-on life of a node: 64 hexadecimal digits (replication.md 1). Empty = not known.
 using BootId = Strong<struct BootIdTag, std::string>;
 
 /// Id of a resource, group, device or constraint: [A-Za-z_][A-Za-z0-9_.-]{0,63}; checked by validate().

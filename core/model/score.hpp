@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Scores with infinity, as administrators know them (cluster-semantics 7.1).
+// Scores with infinity, as administrators know them (resources.md 7.1).
 #pragma once
 
 #include <compare>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Results of operations, row by row as cluster-semantics 5.1 has them.
+// Results of operations, row by row as resources.md 5.1 has them.
 #include "core/policy/failure.hpp"
 
 #include <algorithm>
@@ -12,7 +12,7 @@ namespace duet {
 
 namespace {
 
-// OCF exit codes (cluster-semantics 1.3).
+// OCF exit codes (agents.md 1.3).
 constexpr std::int32_t ocf_success = 0;
 constexpr std::int32_t ocf_generic = 1;
 constexpr std::int32_t ocf_args = 2;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the result of an operation means (cluster-semantics 5): what is known of the resource now, whether it counts,
+// What the result of an operation means (resources.md 5): what is known of the resource now, whether it counts,
 // and what must follow. Pure: used where a result is applied to the shared state, and by the plan.
 #pragma once
 
@@ -53,7 +53,7 @@ void apply_effect(ResourceState& resource, NodeId node, Action action, Duration 
                   const FailureEffect& effect);
 
 /// The agent or its parameters were changed: what runs or is being started is to be restarted; what failed of starts,
-/// monitors and probes was about the old ones and is forgotten, with the bans that came of it (cluster-semantics 5.2).
+/// monitors and probes was about the old ones and is forgotten, with the bans that came of it (resources.md 5.2).
 void forget_changed(ResourceState& resource);
 /// Calls forget_changed(), but calls off the restart of an instance that gets back the parameters it still runs with.
 void note_changed_parameters(ClusterState& state, const Primitive& was, const Primitive& now);
@@ -76,7 +76,7 @@ void note_changed_parameters(ClusterState& state, const Primitive& was, const Pr
 /// Its fail count bans it from that node. A migration-threshold of 0 never does.
 [[nodiscard]] bool has_reached_threshold(const ResourceOptions& options, const ResourceOnNode& place);
 
-/// The most severe on-fail among the failures on a node, defaults resolved (cluster-semantics 5.1, last line); nullopt
+/// The most severe on-fail among the failures on a node, defaults resolved (resources.md 5.1, last line); nullopt
 /// if nothing failed or every failure is ignored.
 [[nodiscard]] std::optional<OnFail> worst_on_fail(const ClusterConfig& config, const Primitive& primitive,
                                                   const ResourceOnNode& place);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Stage 2 of a decision: where each resource should be, and why (cluster-semantics 7).
+// Stage 2 of a decision: where each resource should be, and why (resources.md 7).
 #pragma once
 
 #include <optional>

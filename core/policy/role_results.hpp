@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the result of an operation says about the role of a promotable instance (docs/clones.md).
+// What the result of an operation says about the role of a promotable instance (docs/reference/clones.md).
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What failures and switches demand before anything is placed: fencings, blocked resources, resources that may run
-// nowhere, nodes that may take nothing (cluster-semantics 5.3, 5.4, 8).
+// nowhere, nodes that may take nothing (resources.md 5.3, 5.4, 8).
 #pragma once
 
 #include <string>

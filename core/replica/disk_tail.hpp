@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// DiskTail: how far the prepared entry has come on this node's disk (protocol.md 5). Entries are named by their hash.
+// DiskTail: how far the prepared entry has come on this node's disk (replication.md 5). An entry's name is its hash.
 #pragma once
 
 #include <cstdint>

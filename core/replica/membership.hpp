@@ -55,7 +55,7 @@ void withdraw_evidence(ClusterState& state, NodeId node);
 /// ordered up to the present epoch: the caller raises that before anything is probed.
 std::optional<BootId> begin_incarnation(ClusterState& state, NodeId node, const Incarnation& incarnation);
 
-/// Adds a part of the node's own report (protocol.md 6); the last one completes it.
+/// Adds a part of the node's own report (replication.md 6); the last one completes it.
 void apply_join_report(ClusterState& state, NodeId node, const JoinReport& report);
 /// Every resource has been probed on the node and its report is in.
 [[nodiscard]] bool ready_to_join(const ClusterState& state, NodeId node);

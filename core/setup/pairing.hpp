@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Pairing of two machines by a one-time code (security.md SEC-TLS 2a). The administrator carries the code from the
+// Pairing of two machines by a one-time code (SEC-TLS 2a). The administrator carries the code from the
 // joining machine to the other one; both then prove over TLS that they know it, each with the public keys that it sees,
 // so that a machine in the middle has nothing to pass on. Pure: randomness, time and the session come in as values.
 #pragma once

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // How duetd learns that an answer of fence_xvm came from duet-virtd, whose "off" is exact, and not from fence_virtd.
-// The host begins its challenge with a mark, which other agents take for random bytes (docs/protocol/fence-xvm.md).
+// The host begins its challenge with a mark, which other agents take for random bytes (fence-xvm.md).
 #pragma once
 
 #include <string_view>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The notice of a host that one of its virtual machines has ended, or runs there: 176 bytes by UDP, signed with a key
-// of their own (docs/protocol/fence-xvm.md). The original daemon, which may listen on the same port, drops it for its
+// of their own (fence-xvm.md). The original daemon, which may listen on the same port, drops it for its
 // hash type.
 //
 // It proves nothing but that somebody with the key has sent it at some time: a reason to ask the fence device.

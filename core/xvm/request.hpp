@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The request datagram: 176 bytes, little endian, signed with a keyed digest. docs/protocol/fence-xvm.md has the
+// The request datagram: 176 bytes, little endian, signed with a keyed digest. fence-xvm.md has the
 // layout.
 #pragma once
 

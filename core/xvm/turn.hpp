@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A status request can ask the host for the turn to fence (docs/adr/0060-turn-from-the-host.md). A host that does not
+// A status request can ask the host for the turn to fence (0060-turn-from-the-host.md). A host that does not
 // know turns ignores that, and answers "on".
 #pragma once
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// duet-admind: pairs machines, sets clusters up, starts and stops them. See docs/ARCHITECTURE.md.
+// duet-admind: pairs machines, sets clusters up, starts and stops them. See docs/internals/ARCHITECTURE.md.
 #include <malloc.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// duet-alertd: follows duetd and delivers the configured alerts. See docs/alerts.md.
+// duet-alertd: follows duetd and delivers the configured alerts. See duet-alerts(7).
 #include <cstdlib>
 
 #include "daemon/alertd/program.hpp"

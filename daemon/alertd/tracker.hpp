@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Tracker: turns duetd's views and events into notifications, and decides which of them this node sends
-// (docs/adr/0041-alerts.md). No I/O and no clock.
+// (docs/internals/adr/0041-alerts.md). No I/O and no clock.
 #pragma once
 
 #include <map>

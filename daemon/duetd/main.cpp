@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// duetd: one node's part of the cluster. See docs/ARCHITECTURE.md.
+// duetd: one node's part of the cluster. See docs/internals/ARCHITECTURE.md.
 #include <malloc.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>

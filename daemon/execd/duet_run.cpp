@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // duet-run: stands between duet-execd and one agent, so that the agent's time-out, its output and its result do not
-// depend on duet-execd being there (protocol.md 9). No library, no heap: there is one for each running agent.
+// depend on duet-execd being there (replication.md 9). No library, no heap: there is one for each running agent.
 //
 // It is a subreaper: whatever the agent leaves behind becomes its child, so that killing its children until there are
 // none reaches everything, also without a cgroup.

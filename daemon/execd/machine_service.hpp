@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// MachineService: the second socket, where duet-admind gives its orders about the machine itself (protocol.md 9). What
-// waits for a disk, for systemd or for PAM waits elsewhere: the orders of duetd never do (L9).
+// MachineService: the second socket, where duet-admind gives its orders about the machine itself (replication.md 9).
+// What waits for a disk, for systemd or for PAM waits elsewhere: the orders of duetd never do (L9).
 #pragma once
 
 #include <functional>

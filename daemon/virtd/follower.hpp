@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The follower: tells the parser at once that a domain has ended. Apart from the helper, whose connections must not
-// have libvirt's event loop (docs/adr/0023-libvirt-client.md); only a transient domain's fencing depends on it.
+// have libvirt's event loop (0023-libvirt-client.md); only a transient domain's fencing depends on it.
 #pragma once
 
 #include "daemon/virtd/helper.hpp"

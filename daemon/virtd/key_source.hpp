@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// KeySource: the node that has offered its fence key to this host (docs/adr/0033).
+// KeySource: the node that has offered its fence key to this host (docs/internals/adr/0033).
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// duet-webd: follows duetd on its read-only socket and serves what it learns over HTTP. See docs/monitoring.md.
+// duet-webd: follows duetd on its read-only socket and serves what it learns over HTTP. See docs/guides/monitoring.md.
 #include <malloc.h>
 #include <sys/prctl.h>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The metrics in Prometheus's text format: those of ha_cluster_exporter, and Duet's own (docs/monitoring.md).
+// The metrics in Prometheus's text format: those of ha_cluster_exporter, and Duet's own (duet-metrics(7)).
 #pragma once
 
 #include <string>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Server: accepts local clients, has their role decided by the kernel's credentials before a byte is parsed, and bounds
-// what each of them may cost (security.md SEC-IPC, protocol.md 11). Payloads are bytes; codecs are the user's.
+// what each of them may cost (SEC-IPC, replication.md 11). Payloads are bytes; codecs are the user's.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Root's consent to roll-outs on this node: the file /etc/duet/consent, with one path on each line. Only root's own
-// commands put a path there (docs/adr/0057-consent.md). `etc` is /etc, and `run` is /run/duet.
+// commands put a path there (docs/internals/adr/0057-consent.md). `etc` is /etc, and `run` is /run/duet.
 #pragma once
 
 #include <string>

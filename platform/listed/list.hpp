@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The node's list of tests and files (docs/readiness.md). The configuration and the peer can only choose among its
+// The node's list of tests and files (duet-readiness(7)). The configuration and the peer can only choose among its
 // names, so neither can have root run, read or write anything else.
 #pragma once
 

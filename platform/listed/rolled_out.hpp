@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // This node's record of the files that roll-outs have written, and of the contents that it owes to the other node
-// (docs/adr/0061-catching-up.md). It is in /var/lib/duet-execd, for root alone: the list `rolled-out`, and each owed
+// (0061-catching-up.md). It is in /var/lib/duet-execd, for root alone: the list `rolled-out`, and each owed
 // content in `owed/SHA256`.
 #pragma once
 

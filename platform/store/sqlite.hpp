@@ -52,7 +52,7 @@ class Sqlite {
   Result<Statement> prepare(std::string_view sql);
   /// First column of the first row; 0 if there is none.
   Result<std::int64_t> number(std::string_view sql);
-  /// Keep the file of the write-ahead log over a close: its space stays ours (protocol.md 10). Moving it into the
+  /// Keep the file of the write-ahead log over a close: its space stays ours (replication.md 10). Moving it into the
   /// database is the caller's job from now on.
   void keep_log();
   /// Pages in the log that are not known to be in the database.

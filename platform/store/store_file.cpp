@@ -155,7 +155,7 @@ Result<void> StoreFile::set_aside(const std::string& why) {
 /// After a failed fsync the system takes the pages for written although the disk never got them: the log that is read
 /// back is whole, and the one on the disk has a hole behind which nothing is found again after a power cut. Whether it
 /// has one cannot be asked, so what is read back is written again before anything is added. In place, not by moving the
-/// log into the database and cutting it off: its space is the ledger's when the disk is full (protocol.md 10).
+/// log into the database and cutting it off: its space is the ledger's when the disk is full (replication.md 10).
 Result<void> StoreFile::write_log_again() const {
   const std::string name = path() + "-wal";
   const UniqueFd log{::open(name.c_str(), O_RDWR | O_CLOEXEC | O_NOFOLLOW)};

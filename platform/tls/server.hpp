@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Server: the listening half of the administration channel (docs/protocol/admin-channel.md). It proves which key a peer
+// Server: the listening half of the administration channel (admin-channel.md). It proves which key a peer
 // has and bounds what a stranger may cost (SEC-TLS 4); whom to trust is for its owner to say. Payloads are bytes.
 #pragma once
 

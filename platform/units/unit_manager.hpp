@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// UnitManager: systemd's units over D-Bus (cluster-semantics 2): state, jobs, and what changes by itself.
+// UnitManager: systemd's units over D-Bus (agents.md 2): state, jobs, and what changes by itself.
 #pragma once
 
 #include <csignal>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Tells at once that a domain has ended. For a process of its own: libvirt's event loop, once it is there, takes part
-// in every call that the process makes (docs/adr/0023-libvirt-client.md).
+// in every call that the process makes (docs/internals/adr/0023-libvirt-client.md).
 #pragma once
 
 #include <cstdint>

@@ -3,7 +3,7 @@
 // not tell that the domain has become another one.
 //
 // No connection is used by two threads at once, and none has a keep-alive: another thread that wakes the one which
-// waits for an answer makes libvirt 9.0 use a part of the stack that is gone (docs/adr/0023-libvirt-client.md).
+// waits for an answer makes libvirt 9.0 use a part of the stack that is gone (0023-libvirt-client.md).
 #include "platform/virt/libvirt.hpp"
 
 #include <libvirt/libvirt.h>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// How long a decision takes: at most 1 ms for 100 resources, 10 ms for 1,000 (docs/releasing.md).
+// How long a decision takes: at most 1 ms for 100 resources, 10 ms for 1,000 (docs/internals/releasing.md).
 #include <benchmark/benchmark.h>
 
 #include <string>

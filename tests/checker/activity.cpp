@@ -162,7 +162,7 @@ class JustifiedStart final : public Checker {
     undo.at = Duration{-1};
   }
 
-  /// An order to itself that a node has not got within its epoch is void, and it knows first-hand (protocol.md 4).
+  /// An order to itself that a node has not got within its epoch is void, and it knows first-hand (replication.md 4).
   void forget_lost_order(const TraceEvent& next) {
     MayRun& own = known_[next.node][{std::string{next.get("resource")}, next.node}];
     const auto sent = sent_.find({next.node, own.since});

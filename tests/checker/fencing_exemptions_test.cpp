@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The limits of what S4, S5, S7, S8 and L2 exempt (docs/simulator.md), as pairs of traces with one difference.
+// The limits of what S4, S5, S7, S8 and L2 exempt (simulator.md), as pairs of traces with one difference.
 #include <string>
 
 #include "tests/catch.hpp"

@@ -19,7 +19,7 @@ using nlohmann::json;
 
 // Not S14 (where is every resource?), S15 (no state before and after), S17 (one version), S21 (requests without
 // numbers), S22 (a bound for ten resources), L8 (a duetd that is killed answers nobody), L9 (0.2 s on a busy machine),
-// L13 (no keys), nor what only `expect` events ask for: docs/testing.md.
+// L13 (no keys), nor what only `expect` events ask for: docs/internals/testing.md.
 const std::set<std::string> judged_in_lab{"L2",  "L5",  "S1a", "S1b", "S2",  "S3a", "S3b", "S3c", "S3d",
                                           "S3e", "S3f", "S4",  "S5",  "S6",  "S7",  "S8",  "S9",  "S10",
                                           "S11", "S12", "S16", "S18", "S20", "S24", "S26"};
@@ -117,7 +117,7 @@ class Fencings {
   }
 
  private:
-  static constexpr Duration order_life = 20s;                      // protocol.md 8: for so long a host may be at it
+  static constexpr Duration order_life = 20s;                      // replication.md 8: for so long a host may be at it
   std::map<std::string, std::pair<Duration, std::string>> asked_;  ///< boot that is to go off -> since when, by whom
 };
 

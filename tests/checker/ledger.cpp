@@ -14,7 +14,8 @@ namespace duet::checker {
 
 namespace {
 
-constexpr Duration disk_patience = 1900ms;  // protocol.md 10: after 2 s a fenced node counts as down without the disk
+/// replication.md 10: after 2 s a fenced node counts as down without the disk.
+constexpr Duration disk_patience = 1900ms;
 
 class DurableFirst final : public Checker {
  public:

@@ -107,7 +107,7 @@ std::string run_key(const TraceEvent& event) {
   return event.boot + '/' + std::string{event.get("run")};
 }
 
-/// Codes of a probe that mean "not running": cluster-semantics 5.1 (2 and 5 are masked).
+/// Codes of a probe that mean "not running": resources.md 5.1 (2 and 5 are masked).
 bool says_stopped(const TraceEvent& event) {
   if (event.get("status") == "not_installed") return event.get("action") == "probe";
   if (event.get("status") != "done") return false;

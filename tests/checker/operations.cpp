@@ -12,7 +12,7 @@ namespace duet::checker {
 
 namespace {
 
-constexpr Duration fresh = 1s;           // protocol.md 3
+constexpr Duration fresh = 1s;           // replication.md 3
 constexpr Duration order_of_days = 1ms;  // order and begin are recorded by two clocks of one node
 
 class OneAtATime final : public Checker {

@@ -11,7 +11,7 @@ namespace duet::checker {
 
 namespace {
 
-constexpr Duration window = 10s;    // security.md SEC-CPG 4: the third one in this time
+constexpr Duration window = 10s;    // SEC-CPG 4: the third one in this time
 constexpr std::size_t blocks = 3;   // blocks its sender, which is an effect
 constexpr Duration under_way = 2s;  // what was said before the version changed
 

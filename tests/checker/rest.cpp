@@ -290,7 +290,7 @@ class AtRest final : public Checker {
   [[nodiscard]] bool is_up(const std::string& resource, NodeNumber node) const {
     return up_.contains({resource, node}) || dead_.contains({resource, node});
   }
-  /// Or its probe has failed, which means active (cluster-semantics 5.1).
+  /// Or its probe has failed, which means active (resources.md 5.1).
   [[nodiscard]] bool is_active(const std::string& resource, NodeNumber node) const {
     return is_up(resource, node) || suspected_.contains({resource, node});
   }
@@ -305,7 +305,7 @@ class AtRest final : public Checker {
     return fenced_once_.contains(place) && failure != failure_.end() && rules.fences.contains(failure->second);
   }
   /// Blocked by its last failure: until it is cleaned up it holds what comes before it, even if it has died
-  /// (cluster-semantics 5.3, 7.4).
+  /// (resources.md 5.3, 3).
   [[nodiscard]] bool is_blocked(const RulesAtRest& rules, const std::string& resource) const {
     return std::any_of(failure_.begin(), failure_.end(), [&](const auto& entry) {
       return entry.first.first == resource &&

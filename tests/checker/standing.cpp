@@ -88,7 +88,7 @@ class Standing final : public Checker {
     if (!acquires(event)) return;
     evaluated();
     const NodeModel& self = model_.node(event.node);
-    // A start makes this boot the place of a resource, whether it succeeds or not (protocol.md 4).
+    // A start makes this boot the place of a resource, whether it succeeds or not (replication.md 4).
     const bool in_place = !ran_.insert(formatted("{}/{}", event.get("resource"), event.boot)).second;
     // With both in the view corosync is quorate, whether its other connection has told it yet or not.
     const bool stands = self.view.size() == 2 || (self.quorate && !self.view.empty());

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// S5: two boots never power each other off. The exemptions of docs/limitations.md apply only to the two power-off
+// S5: two boots never power each other off. The exemptions of docs/reference/limits.md apply only to the two power-off
 // requests that took effect: a device fault, or another request at about that time, exempts nothing.
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Judges one plan. It trusts the policy's assessment of the state, but not its placement or its edges.
-// docs/simulator.md lists the exemptions.
+// docs/internals/simulator.md lists the exemptions.
 #pragma once
 
 #include <optional>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a starting daemon finds on its disk after a number of transactions. A torn transaction does not exist (SQLite's
-// promise, protocol.md 10): the previous content is found. When they become durable is SimNode's affair.
+// promise, replication.md 10): the previous content is found. When they become durable is SimNode's affair.
 #pragma once
 
 #include "core/message/ledger.hpp"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // duet-execd of one boot, its agents, and the truth of what they start and stop. The table of operations survives
-// restarts of duetd and of execd itself within the boot (protocol.md 9).
+// restarts of duetd and of execd itself within the boot (replication.md 9).
 #pragma once
 
 #include <cstdint>

@@ -13,7 +13,7 @@ namespace duet::sim {
 
 namespace {
 
-// Exit codes of fence agents (cluster-semantics 4): 0 done or on, 1 failed, 2 off (status).
+// Exit codes of fence agents (agents.md 4): 0 done or on, 1 failed, 2 off (status).
 constexpr int code_ok = 0;
 constexpr int code_failed = 1;
 constexpr int code_off = 2;
@@ -188,7 +188,7 @@ void SimFence::execute(const Request& request, const Done& done) {
   const bool died = deaths_[request.device] != request.deaths;
   if (wrong == DeviceFault::host_down && !died) return;
   const bool requester_gone = grid_.boot_of(request.requester) != request.requester_boot;
-  if (requester_gone && plan_.option("serial_host") != 0) return;  // protocol.md 8: dropped
+  if (requester_gone && plan_.option("serial_host") != 0) return;  // replication.md 8: dropped
   const bool asks_only = request.action == "status" || request.action == "monitor" || request.action == "list";
   if (died) {
     if (!asks_only && rng_.chance(1, 2)) static_cast<void>(act(request));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A hash of everything that the cores of a run did. A refactoring must leave it unchanged (docs/simulator.md).
+// A hash of everything that the cores of a run did. A refactoring must leave it unchanged (simulator.md).
 #pragma once
 
 #include <cstdint>

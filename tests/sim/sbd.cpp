@@ -72,7 +72,7 @@ void SimSbd::corosync_started(int node) {
   daemon.slot.reset();
 }
 
-/// systemd stops sbd with corosync, but only after duetd. docs/sbd.md forbids that without duet-execd.
+/// systemd stops sbd with corosync, but only after duetd. docs/reference/sbd.md forbids that without duet-execd.
 void SimSbd::corosync_stopped(int node) {
   SimNode& machine = world_.node(node);
   if (!of(node).running || machine.paused() || machine.duetd() != nullptr || !machine.exec()->running()) return;

@@ -250,10 +250,10 @@ class RememberedPasses(unittest.TestCase):
 
     def test_a_changed_page_repeats_the_tests_that_can_read_it(self):
         (self.root / "docs").mkdir()
-        (self.root / "tests/e2e/test_a.py").write_text('open(os.path.join(ROOT, "docs", "install.md"))')
+        (self.root / "tests/e2e/test_a.py").write_text('open(os.path.join(ROOT, "docs", "README.md"))')
         (self.root / "tests/e2e/test_b.py").write_text('open(f"docs/{name}.md")')
         self.what_runs()
-        for page, repeated in (("docs/install.md", ["a", "b", "c"]), ("docs/fencing.md", ["b"])):
+        for page, repeated in (("docs/README.md", ["a", "b", "c"]), ("CHANGELOG.md", ["b"])):
             (self.root / page).write_text("changed")
             self.assertEqual(self.what_runs(), repeated)
 

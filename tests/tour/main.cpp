@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// duet-tour: plays the failures of docs/tutorial.md in the simulator. Only the narration is written here; the events
+// duet-tour: plays the failures of tutorial.md in the simulator. Only the narration is written here; the events
 // and the screens come from the cores.
 #include <unistd.h>
 
@@ -30,7 +30,7 @@ struct Scene {
 constexpr std::size_t tour_columns = 80;
 constexpr Duration scene_length = 20s;  // enough for a fenced node to boot and rejoin
 
-constexpr std::string_view introduction = R"(This is a SIMULATION of the failures in docs/tutorial.md.
+constexpr std::string_view introduction = R"(This is a SIMULATION of the failures in docs/start/tutorial.md.
 
 Two copies of Duet's real core make every decision, and the real status code
 draws the screens. The machines, the network, corosync, the services, the fence
@@ -202,6 +202,7 @@ int play_scenes() {
 
 int main(int argc, char** /*argv*/) {
   if (argc == 1) return duet::tour::play_scenes();
-  std::print(stderr, "duet-tour plays the failures of docs/tutorial.md in the simulator. It takes no arguments.\n");
+  std::print(stderr,
+             "duet-tour plays the failures of docs/start/tutorial.md in the simulator. It takes no arguments.\n");
   return 2;
 }

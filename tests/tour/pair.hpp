@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The cluster of docs/tutorial.md in the simulator, and the faults that the tutorial inflicts on it.
+// The cluster of docs/start/tutorial.md in the simulator, and the faults that the tutorial inflicts on it.
 #pragma once
 
 #include <cstdint>

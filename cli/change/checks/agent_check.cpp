@@ -25,7 +25,7 @@ namespace duet::cli {
 
 namespace {
 
-/// Parameters of a fence device that are for the manager, not for the agent (cluster-semantics 4.2).
+/// Parameters of a fence device that are for the manager, not for the agent (agents.md 4.2).
 const std::vector<std::string>& manager_parameters() {
   static const std::vector<std::string> names = [] {
     std::vector<std::string> all{"stonith-timeout", "provides"};

@@ -38,11 +38,12 @@ Objections check_sbd_change(Shell& shell, const Invocation& call, const ClusterV
     const SbdReport report = state.fitness.sbd ? *state.fitness.sbd : await_sbd_report(shell, node, deadline);
     const std::string why = sbd::flaw(after, node, report);
     if (why.empty() || (!begins_to_rely && why == sbd::flaw(view.effective, node, report))) continue;
-    found.flaw(Check::sbd,
-               {.what = escape_line(impairment_text(node.name, {Ability::use_sbd, why}), 400),
-                .why = "fence_sbd could not fence that node, which would therefore start no resource",
-                .fix = "see 'duet stonith sbd status' and /usr/share/doc/duet/sbd.md; to go on anyway: --force",
-                .subject = node.name});
+    found.flaw(
+        Check::sbd,
+        {.what = escape_line(impairment_text(node.name, {Ability::use_sbd, why}), 400),
+         .why = "fence_sbd could not fence that node, which would therefore start no resource",
+         .fix = "see 'duet stonith sbd status' and /usr/share/doc/duet/reference/sbd.md; to go on anyway: --force",
+         .subject = node.name});
   }
   return found;
 }

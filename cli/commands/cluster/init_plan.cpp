@@ -275,8 +275,9 @@ class InitPlanner {
     plan_.converted = service_id_;
     for (const ObjectId& id : group->members) {
       if (!is_address(id) || config_.primitive(id)->parameters.contains("drain_ms")) continue;
-      plan_.notes.push_back(
-          id + " has no drain_ms, so a switchover resets requests in progress: see /usr/share/doc/duet/clients.md");
+      plan_.notes.push_back(id +
+                            " has no drain_ms, so a switchover resets requests in progress: see "
+                            "/usr/share/doc/duet/reference/network.md");
     }
     return {};
   }

@@ -54,7 +54,7 @@ void check_panic_device(const QemuGuest& guest, doctor::Report& report) {
   }
   if (read_file(guest.sysfs + "/kernel/kexec_crash_loaded").value_or("").starts_with('1')) {
     hint(formatted("kdump keeps {} running after a panic", guest.node),
-         "disable kdump, or see /usr/share/doc/duet/kernel-crashes.md");
+         "disable kdump, or see /usr/share/doc/duet/reference/fence-host.md");
   }
 }
 

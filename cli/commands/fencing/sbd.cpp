@@ -90,7 +90,7 @@ Outcome<void> check_sbd_keeps_disks(Shell& shell, const std::string& name, const
   if (running.empty() || std::ranges::is_permutation(running, sbd::split_disks(disks, ';'))) return {};
   return failure({.what = formatted("sbd runs with other disks on {}, and a fence device relies on it", name),
                   .why = "nothing starts while the nodes and the device do not have the same disks",
-                  .fix = "see 'Changing the disks' in /usr/share/doc/duet/sbd.md; to go on anyway: --force",
+                  .fix = "see 'Changing the disks' in /usr/share/doc/duet/reference/sbd.md; to go on anyway: --force",
                   .subject = name});
 }
 

@@ -34,7 +34,7 @@ namespace {
 
 constexpr Duration proof_limit = 15s;  // of waiting for the first monitor of a new device; fence_xvm's takes below 1 s
 
-/// The default operation of a device is a monitor each 60 s (cluster-semantics 13.7).
+/// The default operation of a device is a monitor each 60 s (agents.md 4.5).
 Outcome<std::vector<Operation>> device_operations(const std::vector<OperationWords>& typed) {
   auto operations = typed_operations(typed);
   if (!operations) return operations;

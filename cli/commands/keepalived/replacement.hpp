@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// `cluster take-over` and `cluster hand-back` on machines that have keepalived (docs/replacing-keepalived.md).
+// `cluster take-over` and `cluster hand-back` on machines that have keepalived (duet-keepalived(7)).
 #pragma once
 
 #include "cli/grammar/parse.hpp"

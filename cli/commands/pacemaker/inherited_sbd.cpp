@@ -47,7 +47,7 @@ Outcome<void> judge_inherited_sbd(const ClusterConfig& config, const std::map<No
     if (why.empty()) continue;
     return failure({.what = escape_line(impairment_text(node.name, {Ability::use_sbd, why}), 400),
                     .why = "duet would neither start a resource on that node nor fence it through sbd",
-                    .fix = "change that under Pacemaker first; see /usr/share/doc/duet/sbd.md",
+                    .fix = "change that under Pacemaker first; see /usr/share/doc/duet/reference/sbd.md",
                     .subject = node.name});
   }
   return {};

@@ -242,7 +242,7 @@ constexpr std::array stonith_table{
             .summary = "Set sbd up on both nodes, with one to three shared disks.",
             .options = "no-watchdog-validation",
             .examples = "stonith sbd enable device=/dev/disk/by-id/a device=/dev/disk/by-id/b device=/dev/disk/by-id/c",
-            .see = "duet stonith sbd device setup, /usr/share/doc/duet/sbd.md",
+            .see = "duet stonith sbd device setup, /usr/share/doc/duet/reference/sbd.md",
             .kind = Kind::change,
             .lacks = "confirm-within brief wait",
             .run = sbd_enable},

@@ -12,7 +12,7 @@
 
 namespace duet {
 
-/// In the stored configuration an alert is a property with this prefix and its id (docs/protocol/store.md).
+/// In the stored configuration an alert is a property with this prefix and its id (docs/internals/protocol/store.md).
 inline constexpr std::string_view alert_property_prefix = "#alert.";
 
 /// `summary` and `test` cannot be selected: they reach a destination whatever its kinds.

@@ -41,7 +41,7 @@ struct Operation {
   std::string action;               ///< start, stop, monitor, ...
   Duration interval{0};             ///< 0: not recurring
   std::optional<Duration> timeout;  ///< absent: op defaults, then 20 s
-  std::optional<OnFail> on_fail;    ///< absent: cluster-semantics 5.3
+  std::optional<OnFail> on_fail;    ///< absent: resources.md 5.3
   bool enabled = true;
   Duration start_delay{0};
   Attributes extra;
@@ -215,7 +215,7 @@ struct Unconfirmed {
   friend bool operator==(const Unconfirmed&, const Unconfirmed&) = default;
 };
 
-/// One commit. `hash` = SHA-256 of everything else in it, hexadecimal (docs/protocol/store.md).
+/// One commit. `hash` = SHA-256 of everything else in it, hexadecimal (docs/internals/protocol/store.md).
 struct ConfigEntry {
   ConfigPosition position;
   std::string previous_hash;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The files that a node compares, and that roll-outs may write (docs/adr/0057-consent.md). Each node has its own
+// The files that a node compares, and that roll-outs may write (0057-consent.md). Each node has its own
 // places. The configuration and the peer only give names, which lead to a path within one of these places, or nowhere.
 #pragma once
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // DLM, the kernel's distributed lock manager, which GFS2 and lvmlockd use: its resource, and what it means for the
-// other resources (docs/adr/0051-dlm.md).
+// other resources (docs/internals/adr/0051-dlm.md).
 #pragma once
 
 #include <optional>

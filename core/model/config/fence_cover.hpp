@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Which fence device can power off which node, as far as the configuration tells (cluster-semantics 4.2).
+// Which fence device can power off which node, as far as the configuration tells (agents.md 4.2).
 #pragma once
 
 #include <optional>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Addresses of Duet's own agent. Neighbours in an ordered group start and stop together, and duet-execd keeps their
-// order (docs/adr/0056-addresses-in-batches.md).
+// order (docs/internals/adr/0056-addresses-in-batches.md).
 #pragma once
 
 #include <vector>

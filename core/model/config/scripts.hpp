@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Trackers and notify scripts (docs/scripts.md). Each line is one meta attribute, whose value has the line's settings.
+// Trackers and notify scripts (duet-scripts(7)). Each line is one meta attribute, whose value has the line's settings.
 #pragma once
 
 #include <cstddef>

@@ -211,7 +211,7 @@ OnFail on_fail(const ClusterConfig& config, const Primitive& primitive, std::str
   const bool fencing = cluster_options(config).stonith_enabled;
   const std::optional<OnFail> wanted = configured_on_fail(config, primitive, action, interval);
   if (action == "stop") {
-    // Only these three make sense for a stop; everything else means the default (cluster-semantics 5.3).
+    // Only these three make sense for a stop; everything else means the default (resources.md 5.3).
     const bool sensible = wanted && (*wanted == OnFail::block || *wanted == OnFail::ignore);
     if (sensible) return *wanted;
     return fencing ? OnFail::fence : OnFail::block;

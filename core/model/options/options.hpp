@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Typed view of the options that the configuration holds as text, with the defaults of the field
-// (cluster-semantics 7.5, 8).
+// (resources.md 4, 8).
 #pragma once
 
 #include <cstdint>
@@ -27,7 +27,7 @@ struct ClusterOptions {
   bool stonith_enabled = true;
   FenceAction stonith_action = FenceAction::reboot;
   Duration stonith_timeout{60s};
-  std::optional<Duration> priority_fencing_delay;  ///< absent: protocol.md 7 decides (5 s)
+  std::optional<Duration> priority_fencing_delay;  ///< absent: replication.md 7 decides (5 s)
   bool maintenance_mode = false;
   bool symmetric_cluster = true;
   bool start_failure_is_fatal = true;
@@ -78,11 +78,11 @@ struct NodeOptions {
 [[nodiscard]] bool is_disabled(const Clone& clone);
 
 /// Time-out of an action: the operation's own, else op defaults, else 20 s. For a probe: the monitor with interval 0,
-/// else the one with the shortest interval (cluster-semantics 6.1).
+/// else the one with the shortest interval (resources.md 6.1).
 [[nodiscard]] Duration operation_timeout(const ClusterConfig& config, const std::vector<Operation>& operations,
                                          std::string_view action, Duration interval);
 
-/// What a failure of this action leads to, defaults resolved (cluster-semantics 5.3).
+/// What a failure of this action leads to, defaults resolved (resources.md 5.3).
 [[nodiscard]] OnFail on_fail(const ClusterConfig& config, const Primitive& primitive, std::string_view action,
                              Duration interval);
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The table of finding codes, from which docs/finding-codes.md is made. A released name never changes.
+// The table of finding codes, from which docs/reference/finding-codes.md is made. A released name never changes.
 
 // General
 DUET_CODE(other, "A daemon of another version has reported something for which this version has no code.")

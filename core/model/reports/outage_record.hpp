@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The record of an incident: one OutageRecord for each service that it has affected. It is shown to people, and no
-// decision reads it (docs/adr/0054-one-record-of-an-incident.md).
+// decision reads it (docs/internals/adr/0054-one-record-of-an-incident.md).
 #pragma once
 
 #include <cstdint>

@@ -11,7 +11,7 @@
 
 namespace duet {
 
-/// Text of an OCF exit code ("not running"); nullopt for a code that has none. Source: cluster-semantics 1.3.
+/// Text of an OCF exit code ("not running"); nullopt for a code that has none. Source: agents.md 1.3.
 [[nodiscard]] std::optional<std::string_view> exit_code_text(std::int32_t code);
 
 /// The word of agents and of `op` for an action: they know no probe, it is a monitor to them.

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The attributes that agents write. They are not part of the configuration: each is a register whose newest write wins,
-// so a node can write while its peer is unreachable (docs/protocol/replication.md).
+// so a node can write while its peer is unreachable (docs/internals/protocol/replication.md).
 #pragma once
 
 #include <compare>

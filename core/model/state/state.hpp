@@ -64,7 +64,7 @@ enum class OpStatus : std::uint8_t {
 
 struct OpOutcome {
   OpStatus status = OpStatus::done;
-  std::int32_t exit_code = 0;  ///< OCF exit code (cluster-semantics 1.3)
+  std::int32_t exit_code = 0;  ///< OCF exit code (agents.md 1.3)
   std::string reason;          ///< exit reason of the agent, at most 512 bytes, escaped
   std::int64_t unix_ms = 0;    ///< when it ended, display only
   std::int64_t took_ms = 0;
@@ -94,7 +94,7 @@ enum class Activity : std::uint8_t {
   failed,  ///< active or possibly active, and not healthy: must be stopped before it is started anywhere
 };
 
-/// Failures of one operation of a resource on a node; counts are summed over operations (cluster-semantics 5.2).
+/// Failures of one operation of a resource on a node; counts are summed over operations (resources.md 5.2).
 struct FailureRecord {
   Action action = Action::monitor;
   Duration interval{0};

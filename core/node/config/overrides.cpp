@@ -15,8 +15,8 @@ namespace duet::node {
 
 namespace {
 
-/// Commands that only stop something here, or repair fencing: possible while the peer is in doubt (S3b, protocol.md 4,
-/// 5).
+/// Commands that only stop something here, or repair fencing: possible while the peer is in doubt (S3b, replication.md
+/// 4, 5).
 bool is_emergency(const ConfigEdit& edit, const ClusterConfig& config, NodeId self) {
   if (const auto* update = std::get_if<UpdateResource>(&edit); update != nullptr) {
     if (config.device(update->id) != nullptr) return true;

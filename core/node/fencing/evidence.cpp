@@ -94,7 +94,7 @@ void EvidenceLog::store(Pending pending) {
   writes_.write_once(std::move(records), [this, solo](bool ok, const std::string& error) { stored(solo, ok, error); });
 }
 
-/// Starts may rely on a fencing that is not durable, because a restart makes this node inquorate anyway (protocol.md
+/// Starts may rely on a fencing that is not durable, because a restart makes this node inquorate anyway (replication.md
 /// 10). Commits alone need the disk.
 void EvidenceLog::stored(const StoreSolo& solo, bool ok, const std::string& error) {
   const Pending pending = *std::exchange(pending_, std::nullopt);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// IncidentLog: the one place that makes the records of incidents (docs/adr/0054-one-record-of-an-incident.md).
+// IncidentLog: the one place that makes the records of incidents (0054-one-record-of-an-incident.md).
 //
 // Both nodes follow each service through the shared state, so either can finish an outage alone. While it lasts, the
 // view has it. The node on which it ends records it among its events. Heartbeats carry the record to the other node,

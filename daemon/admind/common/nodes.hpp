@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What an administrator's command works with: nodes that can be asked, this machine among them, and a place for lines
-// that tell how far it is. Commands are plain blocking code over these two (docs/adr/0027), and so are their tests.
+// that tell how far it is. Commands are plain blocking code over these two (ADR 0027), and so are their tests.
 #pragma once
 
 #include <functional>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// CatchUp: gives the other node the contents that were rolled out while it was away (docs/adr/0061-catching-up.md).
+// CatchUp: gives the other node the contents that were rolled out while it was away (0061-catching-up.md).
 // That node gets the ordinary steps of a roll-out, so its consent, its tests and its trial apply.
 #pragma once
 

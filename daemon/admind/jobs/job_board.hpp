@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// JobBoard: the planned jobs of both nodes, of which only one may run (docs/adr/0050-planned-work.md).
+// JobBoard: the planned jobs of both nodes, of which only one may run (docs/internals/adr/0050-planned-work.md).
 //
 // A node notes its own job first, and then reads the other node's list. Of two jobs that begin together, at least one
 // therefore sees the other.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// KeyDesk: gives the fence key to the machines that power the nodes, each for a one-time code (docs/adr/0033).
+// KeyDesk: gives the fence key to the machines that power the nodes, each for a one-time code (ADR 0033).
 #pragma once
 
 #include <mutex>

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Secrets of agents go from node to node over TLS and nowhere else: the configuration, which travels with corosync's
-// messages, says only which one it is (protocol.md 11).
+// messages, says only which one it is (replication.md 11).
 #include "daemon/admind/commands.hpp"
 #include "daemon/admind/setup/peer_supply.hpp"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Which boot this is, and how often duetd has come in it (protocol.md 1).
+// Which boot this is, and how often duetd has come in it (replication.md 1).
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Ends keepalived and starts it again while its addresses stay in use (docs/replacing-keepalived.md).
+// Ends keepalived and starts it again while its addresses stay in use (duet-keepalived(7)).
 #pragma once
 
 #include "core/message/machine.hpp"

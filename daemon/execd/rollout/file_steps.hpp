@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// FileSteps: one node's part in the roll-out of one or several files (docs/adr/0050-planned-work.md).
+// FileSteps: one node's part in the roll-out of one or several files (docs/internals/adr/0050-planned-work.md).
 //
 //   test -> install: "trying" -> the service passes -> on the first node: "tried" -> keep, owe or restore
 //                       `-> the service fails, or the process ends -> the old file is restored, an added one removed

@@ -42,7 +42,7 @@ Result<AgentFile> open_ocf_agent(const AgentRef& agent, const Settings& settings
   return open_agent(settings.ocf_directory, ocf_agent_file(settings.ocf_directory, agent.provider, agent.type));
 }
 
-/// Ours if we have one of that name, whatever another package has put into sbin (docs/adr/0019-fence-xvm-path.md).
+/// Ours if we have one of that name, whatever another package has put into sbin (0019-fence-xvm-path.md).
 Result<AgentFile> open_fence_agent(const std::string& name, const Settings& settings) {
   auto file = open_agent(settings.own_fence_directory, name);
   const bool missing = !file && file.error().code == Errc::not_found;

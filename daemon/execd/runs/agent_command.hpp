@@ -20,11 +20,11 @@ namespace duet::execd {
 /// What carries out an order.
 enum class Carrier : std::uint8_t { agent, init_script, unit };
 
-/// `service` is an init script if there is one, else a unit (cluster-semantics 3). Error: invalid_argument for a
+/// `service` is an init script if there is one, else a unit (agents.md 3). Error: invalid_argument for a
 /// standard that resources do not have.
 [[nodiscard]] Result<Carrier> carrier_of(const AgentRef& agent, const Settings& settings);
 
-/// Secrets are in no order, only references to what this node keeps of them (protocol.md 11). Error storage: one of
+/// Secrets are in no order, only references to what this node keeps of them (replication.md 11). Error storage: one of
 /// them is not here.
 [[nodiscard]] Result<Attributes> with_secrets(Attributes parameters, const Settings& settings);
 /// What must not be in the words of an agent that got these parameters.

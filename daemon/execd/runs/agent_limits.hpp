@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What agents may use (security.md SEC-AGENT 4, stories.md R42). Only what looks is bounded - monitor, probe,
+// What agents may use (SEC-AGENT 4, invariants.md R42). Only what looks is bounded - monitor, probe,
 // meta-data, status and list of a fence agent: a start leaves the service behind, which would inherit the bounds, and a
 // bound that is wrong for a stop or a power action would make a fencing, or prevent one.
 // A helper that a monitor leaves running is released from them.

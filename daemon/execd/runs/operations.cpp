@@ -361,7 +361,7 @@ void Operations::after_loss(std::uint64_t run, bool died) {
   if (!died && activates(operation.order.action)) starts_.note_undead(operation.order.resource, operation.place.cgroup);
   if (operation.cancelled) return conclude(operation, cancelled_outcome());
   // Lost with an earlier process of ours: what a start has done, or what there is to see, a probe tells. That is not a
-  // failure (protocol.md 9). An agent that ends its supervisor before our eyes is one.
+  // failure (replication.md 9). An agent that ends its supervisor before our eyes is one.
   const bool stop = operation.order.action == Action::stop;
   if (operation.adopted && !stop) return conclude(operation, unknown_outcome());
   if (!stop || operation.repeated) return conclude(operation, lost_outcome());

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Operations: the orders for resources. Each is written down before it begins and kept until duetd has acknowledged its
-// result, so that neither a restart of duetd nor one of this process loses anything (protocol.md 9).
+// result, so that neither a restart of duetd nor one of this process loses anything (replication.md 9).
 #pragma once
 
 #include <deque>

@@ -17,7 +17,7 @@ namespace duet::execd {
 
 namespace {
 
-/// Meta-data of what has none of its own: fixed actions with the proposals of cluster-semantics 2.1.
+/// Meta-data of what has none of its own: fixed actions with the proposals of agents.md 2.1.
 std::string plain_metadata(const std::string& name, const std::string& description) {
   std::string actions;
   for (const char* action : {"start", "stop", "status"}) {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Runs whose results are not kept: fence agents and meta-data. They end with the connection that asked for them: a
-// fence agent whose requester has gone must not power something off later (protocol.md 7).
+// fence agent whose requester has gone must not power something off later (replication.md 7).
 #pragma once
 
 #include <functional>

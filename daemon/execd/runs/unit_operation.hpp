@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// UnitOperation: one order for a systemd unit, from the run-time drop-in to the end of the job (cluster-semantics 2).
+// UnitOperation: one order for a systemd unit, from the run-time drop-in to the end of the job (agents.md 2).
 #pragma once
 
 #include <functional>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What survives the end of duetd, of duet-execd and of both (protocol.md 9).
+// What survives the end of duetd, of duet-execd and of both (replication.md 9).
 #include <poll.h>
 #include <sys/inotify.h>
 #include <unistd.h>

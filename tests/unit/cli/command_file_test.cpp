@@ -243,11 +243,14 @@ TEST_CASE("command file: ready-files stay unless mentioned, and a shorter list w
 }
 
 TEST_CASE("command file: the manual's example is the pair that init makes", "[cli][commandfile]") {
-  std::ifstream page{DUET_SCHEMAS "/../configuration-file.md"};
+  std::ifstream page{DUET_SCHEMAS "/../guides/configuration-file.md"};
   std::string example;
   for (std::string line; std::getline(page, line) && (example.empty() || !line.empty());) {
     if (!example.empty() || line == "    # The web pair") example += line + "\n";
   }
+  const std::string address = "10.77.0.100";  // the fake nodes are in another network
+  REQUIRE(example.contains(address));
+  example.replace(example.find(address), address.size(), "192.168.122.100");
   FiledCluster cluster;
   cluster.daemon.view = empty_view();
   cluster.run(

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Messages and exit codes of cli.md section 7: each wrong input gives its message and changes nothing.
+// Messages and exit codes of messages.md: each wrong input gives its message and changes nothing.
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The rule of docs/safe-changes.md: what is refused, what asks to stop a service, and what is never refused.
+// The rule of docs/reference/changes.md: what is refused, what asks to stop a service, and what is never refused.
 #include "core/model/state/node_attributes.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"

@@ -114,7 +114,7 @@ TEST_CASE("parse: an argument of 1 MiB is refused before anything else happens",
   CHECK(call.error().what.size() < 120);
 }
 
-TEST_CASE("parse: every spelling of cli.md finds its command", "[cli][parse]") {
+TEST_CASE("parse: every spelling of duet(8) finds its command", "[cli][parse]") {
   struct Row {
     const char* line;
     const char* words;
@@ -403,7 +403,7 @@ TEST_CASE("help: every command and group has one, within 120 columns", "[cli][he
   }
 }
 
-TEST_CASE("help: of move it is what cli.md shows", "[cli][help]") {
+TEST_CASE("help: of move it has the usual layout", "[cli][help]") {
   FakeDaemon daemon;
   const auto text = duet(daemon, "resource move --help").out;
   CHECK(text.starts_with(

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What agents are given and what their codes and output mean: the tables of cluster-semantics 1.2 - 1.4, 3, 4.1.
+// What agents are given and what their codes and output mean: the tables of agents.md 1.2 - 1.4, 3, 4.1.
 #include "core/agentapi/ocf_call.hpp"
 
 #include <algorithm>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The host's side of the handshake, with the captured session `session-t1` of fence-virt.md 2.5.
+// The host's side of the handshake, with the captured session `session-t1` of tests/golden/xvm.
 #include "core/fencehost/callback.hpp"
 
 #include <algorithm>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The language of fence_virt.conf, with the original's oddities (fence-virt.md 4.1).
+// The language of fence_virt.conf, with the original's oddities (fence_virt.conf(5)).
 #include "core/fencehost/conf_tree.hpp"
 
 #include "tests/catch.hpp"

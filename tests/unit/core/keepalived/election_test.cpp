@@ -16,7 +16,7 @@ Service service_with(int priority, bool preempts, int weight, bool is_reversed) 
   return service;
 }
 
-/// From the tables of keepalived.conf(5) and docs/scripts.md, which agree.
+/// From the tables of keepalived.conf(5) and duet-scripts(7), which agree.
 int effect_of(const Service& service, bool passes) {
   if (service.trackers.empty()) return 0;
   const Tracker& tracker = service.trackers[0];

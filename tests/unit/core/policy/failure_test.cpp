@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The table of cluster-semantics 5.1, row by row, and what is made of it.
+// The table of resources.md 5.1, row by row, and what is made of it.
 #include "core/policy/failure.hpp"
 
 #include "tests/catch.hpp"

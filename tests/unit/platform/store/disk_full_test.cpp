@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // F44, F45 on small file systems of the test's own (root only): what a full or read-only disk refuses, and that the
-// ledger still has its space (protocol.md 10).
+// ledger still has its space (replication.md 10).
 #include <fcntl.h>
 #include <sched.h>
 #include <sys/mount.h>
