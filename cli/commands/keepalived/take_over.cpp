@@ -97,6 +97,7 @@ class KeepalivedTakeover {
   Outcome<void> run() {
     const HeldInterrupt interrupt;
     DUET_TRY(order_keepalived(shell_, pair_, begin_));
+    if (!has_cluster()) DUET_TRY(order(shell_, set_up(false)));
     DUET_TRY(start_cluster());
     DUET_TRY(load());
     shell_.note("Probing the resources...\n");
@@ -193,7 +194,6 @@ class KeepalivedTakeover {
   }
 
   Outcome<void> start_cluster() {
-    if (!has_cluster()) DUET_TRY(order(shell_, set_up(false)));
     DUET_TRY(control_managers(shell_, ClusterVerb::start));
     return await([](const ClusterView& view) {
       return view.state.joined().size() == 2 ? "" : "the nodes have not joined each other";
@@ -209,7 +209,12 @@ class KeepalivedTakeover {
     DUET_TRY(check_changed_objects(shell_, call_, now, asked));
     auto edits = DUET_TRY(edits_between(now.effective, asked).transform_error(to_failure));
     if (!edits.empty()) DUET_TRY(send_change(shell_, call_, std::move(edits), false));
-    return {};
+    if (now.effective.primitives.empty() || now.effective.primitives == asked.primitives) return {};
+    // duetd has found the addresses under their earlier parameters, and would restart them for the new ones.
+    for (const ClusterVerb verb : {ClusterVerb::stop_duetd, ClusterVerb::stop})
+      DUET_TRY(control_managers(shell_, verb));
+    shell_.forget_view();
+    return start_cluster();
   }
 
   /// Duet's probes must agree with the machines, and Duet must have nothing to do once it is no longer held.
