@@ -153,10 +153,12 @@ def test_hand_back_after_changes(c):
     _take_over(c)
     c.duet("server1", "cluster stop --all --force")
     _hand_back(c)
-    _wait_holder(pair, "server1")
+    # Both start as at a boot, and under nopreempt the earlier one can stay master.
+    c.wait(lambda: any(VIP in pair.holds(name) for name in c.nodes), 20, "a master", 0.3)
+    _wait_holder(pair, next(name for name in c.nodes if VIP in pair.holds(name)))
     _expect_in_charge(pair, "keepalived")
 
-    c.duet("server1", "init web server4 --stateless")
+    c.duet("server1", "init web server4")
     for name in ("server4", "server1"):
         c.sh(name, "systemctl disable --now keepalived")
     refused = _hand_back(c, check=False)
