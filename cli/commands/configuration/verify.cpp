@@ -110,6 +110,9 @@ Outcome<std::vector<Finding>> findings_of_commands(Shell& shell, const Invocatio
     shell.quiet = was_quiet;
     if (!reviewed) findings.push_back(finding_of(reviewed.error().subject, reviewed.error(), true));
   }
+  for (const Finding& finding : review_options(config)) {
+    if (!finding.is_error()) findings.push_back(finding);  // as `apply` would warn
+  }
   findings.append_range(findings_of_agents(shell, call, config));
   for (Finding& finding : findings) {
     if (const auto line = file.lines.find(finding.subject); line != file.lines.end())

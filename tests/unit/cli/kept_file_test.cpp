@@ -172,6 +172,7 @@ duet alert create id=hook type=webhook url='https://example.org/<hidden>' token=
     CHECK_THAT(bad.out + bad.err, Catch::Contains(message));
   }
   CHECK(verified(good + "duet resource create x Dummy odd=1 --force\n").code == 0);
+  CHECK(verified("duet resource create x Dummy meta check-ulr=http://a/\n", "verify -v").out.contains("'check-ulr'"));
   const Printed unfenced = verified("duet resource create x Dummy\n", "verify --output-format=json");
   CHECK(unfenced.code == 78);
   CHECK(nlohmann::json::parse(unfenced.out).at("valid") == false);
