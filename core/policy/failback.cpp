@@ -6,6 +6,7 @@
 
 #include "core/base/duration_text.hpp"
 #include "core/base/format.hpp"
+#include "core/model/config/ties.hpp"
 
 namespace duet::policy {
 
@@ -77,15 +78,35 @@ Chain returning_with(const Board& board, const Chain& chain, std::size_t from, s
   return all;
 }
 
+/// A file of these resources, or of a clone beside them, that `from` has rolled out and the other node still lacks.
+const RolledOutFile* owed_file(const Board& board, const Chain& resources, std::size_t from) {
+  const auto& report = board.picture.input.state.node(board.picture.nodes[from].id).fitness.readiness;
+  if (!report) return nullptr;
+  for (const RolledOutFile& file : report->rolled_out) {
+    if (file.lag == Lag::none) continue;
+    const auto tied = related_primitives(board.picture.input.config, {file.resource});
+    if (std::ranges::any_of(resources, [&](std::size_t i) { return tied.contains(board.resource(i).id()); }))
+      return &file;
+  }
+  return nullptr;
+}
+
 }  // namespace
 
 /// The first member stands for the chain. The end of the delay is noted with it, and is forgotten at its next start.
 /// By then it has left `from`, so members that are still there do not begin a new wait.
 std::optional<Choice> failback_wait(const Board& board, const Chain& chain, std::size_t from, std::size_t to) {
   const Resource& first = board.resource(chain.front());
-  if (first.clone || first.on[to]->failback_due || !board.facts.at(chain.front(), from).occupies()) return std::nullopt;
+  if (first.clone || !board.facts.at(chain.front(), from).occupies()) return std::nullopt;
   const Chain returning = returning_with(board, chain, from, to);
   if (returning.empty()) return std::nullopt;
+  if (const RolledOutFile* file = owed_file(board, returning, from); file && is_failback(board, chain, from, to)) {
+    return Choice{
+        from,
+        {Reason::stays_for_now, formatted("it would move to {}, but that node is behind with the roll-out of {}",
+                                          board.node_name(to), file->name)}};
+  }
+  if (first.on[to]->failback_due) return std::nullopt;
   const Resource& slowest = board.resource(*std::ranges::max_element(
       returning, {}, [&](std::size_t i) { return board.resource(i).options.failback_delay; }));
   const Duration delay = slowest.options.failback_delay;

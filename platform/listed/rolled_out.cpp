@@ -82,9 +82,11 @@ void remove_unowed_contents(const std::string& home, const RolloutEntries& entri
 RolloutEntries parse_rollout_entries(std::string_view text) {
   RolloutEntries entries;
   for (const std::string_view line : split(text, '\n')) {
-    const std::vector<std::string> words = split_at_blanks(line);
+    const bool is_behind = line.starts_with('!');
+    const std::vector<std::string> words = split_at_blanks(line.substr(is_behind ? 1 : 0));
     if (words.empty() || !is_file_name(words[0])) continue;
     RolloutEntry& entry = entries.emplace_back(RolloutEntry{words[0], words.size() > 1 ? words[1] : ""});
+    entry.is_behind = is_behind;
     if (words.size() < owed_words) continue;
     const auto lag = parse_between<unsigned>(words[2], 1, std::to_underlying(Lag::conflict));
     entry.lag = lag ? static_cast<Lag>(*lag) : Lag::pending;
@@ -98,7 +100,7 @@ RolloutEntries parse_rollout_entries(std::string_view text) {
 std::string rollout_entries_text(const RolloutEntries& entries) {
   std::string text;
   for (const RolloutEntry& entry : entries) {
-    text += entry.name + ' ' + entry.digest;
+    text += formatted("{}{} {}", entry.is_behind ? "!" : "", entry.name, entry.digest);
     if (entry.is_owed()) {
       text += formatted(" {} {} {} {}", unsigned{std::to_underlying(entry.lag)}, entry.change, entry.size,
                         join(entry.bases, " "));
@@ -163,6 +165,7 @@ Result<void> RolloutRecord::owe(const std::string& change, const std::vector<Wri
         for (const std::string& base : file.bases) add_base(entry, base);
       }
       entry.digest = file.digest;
+      entry.is_behind = false;
       entry.size = file.content.view().size();
     }
     join_earlier_sets(entries, set, earlier);
@@ -204,14 +207,17 @@ Result<void> RolloutRecord::set_lag(const std::string& change, const std::string
   });
 }
 
-Result<void> RolloutRecord::follow(const std::vector<std::string>& learnt, const std::vector<std::string>& gone) const {
-  if (learnt.empty() && gone.empty()) return {};
+Result<void> RolloutRecord::follow(const std::vector<std::string>& learnt, const std::vector<std::string>& gone,
+                                   const std::optional<std::vector<std::string>>& behind) const {
+  if (learnt.empty() && gone.empty() && !behind) return {};
   return update([&](RolloutEntries& entries) -> Result<void> {
     std::erase_if(entries,
                   [&](const RolloutEntry& one) { return !one.is_owed() && std::ranges::contains(gone, one.name); });
     for (const std::string& name : learnt) {
       if (!std::ranges::contains(entries, name, &RolloutEntry::name)) entries.push_back({name});
     }
+    if (!behind) return {};
+    for (RolloutEntry& entry : entries) entry.is_behind = std::ranges::contains(*behind, entry.name);
     return {};
   });
 }

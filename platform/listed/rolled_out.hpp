@@ -5,6 +5,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -15,7 +16,7 @@
 
 namespace duet {
 
-/// A line of the list: NAME DIGEST [LAG CHANGE SIZE BASE...]
+/// A line of the list: NAME DIGEST [LAG CHANGE SIZE BASE...], with "!" before the name if it `is_behind`
 struct RolloutEntry {
   std::string name;
   std::string digest = {};  ///< of the last roll-out; empty if only the other node has told of the file
@@ -23,6 +24,7 @@ struct RolloutEntry {
   std::string change = {};  ///< the files with the same id belong together
   std::size_t size = 0;
   std::vector<std::string> bases = {};  ///< the digests of the versions that the other node may lose
+  bool is_behind = false;               ///< the other node's last report says that it owes this node a content
 
   [[nodiscard]] bool is_owed() const { return lag != Lag::none; }
   friend bool operator==(const RolloutEntry&, const RolloutEntry&) = default;
@@ -60,8 +62,9 @@ class RolloutRecord {
   /// Error not_found: it is no longer owed.
   [[nodiscard]] Result<SecretText> content(const std::string& change, const std::string& name) const;
   [[nodiscard]] Result<void> set_lag(const std::string& change, const std::string& name, Lag lag) const;
-  /// Adds and removes names that are only compared.
-  [[nodiscard]] Result<void> follow(const std::vector<std::string>& learnt, const std::vector<std::string>& gone) const;
+  /// Adds and removes names that are only compared. `behind`, if it is known, has all that the other node owes.
+  [[nodiscard]] Result<void> follow(const std::vector<std::string>& learnt, const std::vector<std::string>& gone,
+                                    const std::optional<std::vector<std::string>>& behind = {}) const;
   /// For a machine that leaves its cluster: the next peer must get none of the contents.
   [[nodiscard]] Result<void> clear() const;
 

@@ -24,6 +24,15 @@ bool is_banned_by_failure(const ResourceOnNode& place, const ResourceOptions& op
          std::ranges::contains(place.failures, Action::start, &FailureRecord::action);
 }
 
+std::set<ObjectId> resources_with_owed_files(const NodeState& node) {
+  std::set<ObjectId> ids;
+  if (!node.fitness.readiness) return ids;
+  for (const RolledOutFile& file : node.fitness.readiness->rolled_out) {
+    if (file.lag != Lag::none) ids.insert(file.resource);
+  }
+  return ids;
+}
+
 }  // namespace
 
 void RetryTimers::start_ended(const ObjectId& resource) {
@@ -98,7 +107,12 @@ void RetryTimers::poll() {
     }
     step_.wake_at(due);
   }
-  std::erase_if(network_back_, [this](const auto& hint) {
+  // A start that has failed for want of a rolled-out file is tried again once that has arrived.
+  const auto peer = config_.peer();
+  const std::set<ObjectId> behind = peer ? resources_with_owed_files(state_.node(*peer)) : std::set<ObjectId>{};
+  for (const ObjectId& id : behind) network_is_back(id);
+  std::erase_if(network_back_, [&](const auto& hint) {
+    if (behind.contains(hint.first)) return false;
     const ResourceOnNode* on = state_.find(hint.first, self());
     const Primitive* primitive = config_.primitive(hint.first);
     if (on == nullptr || primitive == nullptr || now() > hint.second) return true;

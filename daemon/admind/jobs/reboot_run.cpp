@@ -7,6 +7,7 @@
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
 #include "core/codec/ipc_codec.hpp"
+#include "core/health/file_reports.hpp"
 #include "core/health/serving.hpp"
 #include "core/model/options/option_names.hpp"
 #include "core/model/reports/finding_codes.hpp"
@@ -264,6 +265,7 @@ Result<BootId> RebootRun::run() {
     return standing(sent.error(), target_ + " is not rebooted, and has left the cluster",
                     "duet cluster start " + target_);
   BootId boot;
+  bool has_warning = false;
   const auto is_back = [&](const ClusterView& view) -> Result<std::string> {
     const NodeState& target = target_in(view);
     if (target.membership != Membership::joined) return target_ + " has not joined the cluster";
@@ -273,6 +275,7 @@ Result<BootId> RebootRun::run() {
       hooks_.say(formatted("{}: back after {}s; waiting for Health OK", target_, (hooks_.now() - began) / 1s));
     }
     if (target.incarnation.boot != boot) return fail(Errc::refused, "it has rebooted once more");
+    has_warning = !expiring_certificates(view).empty();
     return unhealthy(view).value_or(Finding{}).text;
   };
   const auto back = await(is_back, steady_looks);
@@ -283,7 +286,7 @@ Result<BootId> RebootRun::run() {
                   boot == BootId{} ? "is not back from its reboot" : "has rebooted without reaching Health OK", self_),
         "duet status");
   }
-  hooks_.say(target_ + (job_.force ? ": rebooted; all services run" : ": rebooted; Health OK"));
+  hooks_.say(target_ + (job_.force || has_warning ? ": rebooted; all services run" : ": rebooted; Health OK"));
   return boot;
 }
 

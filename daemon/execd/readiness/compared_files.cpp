@@ -63,6 +63,7 @@ class RolledOutExaminer {
       if (const std::string path = path_of(file.name); !path.empty() && !is_absent(path))
         news_.learnt.push_back(file.name);
     }
+    asked_.peer ? note_own_lags() : report_own_lags();
     fold_into_directories(chosen_);
     for (const auto& [resource, name] : chosen_) compare(resource, name);
     return std::move(doubts_);
@@ -84,6 +85,28 @@ class RolledOutExaminer {
     return asked_.peer && std::ranges::any_of(asked_.peer->rolled_out, [&](const RolledOutFile& file) {
              return file.name == name && !file.digest.empty();
            });
+  }
+
+  void note_own_lags() {
+    std::vector<std::string> behind;
+    for (const RolledOutFile& file : asked_.peer->rolled_out) {
+      if (file.lag != Lag::none && file.lag != Lag::conflict) behind.push_back(file.name);
+    }
+    if (behind.empty() && std::ranges::none_of(asked_.entries, &RolloutEntry::is_behind)) return;
+    news_.learnt.append_range(behind);
+    news_.behind = std::move(behind);
+  }
+
+  /// The node that is ahead reports the lag while it is there. Without it, clients may get the old file.
+  void report_own_lags() {
+    for (const RolloutEntry& entry : asked_.entries) {
+      if (!entry.is_behind) continue;
+      for (const ReadinessSubject* reader : readers(entry.name)) {
+        doubts_.push_back(
+            {reader->resource,
+             formatted("it is behind with the roll-out of {}, which only the other node has", entry.name)});
+      }
+    }
   }
 
   void report_lag(const RolloutEntry& entry) {

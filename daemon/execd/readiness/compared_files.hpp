@@ -29,8 +29,9 @@ struct RolledOutQuestion {
 
 /// What follows for RolloutRecord::follow().
 struct RecordNews {
-  std::vector<std::string> learnt = {};  ///< from the other node, as after the replacement of this one
-  std::vector<std::string> gone = {};    ///< both nodes lack them
+  std::vector<std::string> learnt = {};                 ///< from the other node, as after the replacement of this one
+  std::vector<std::string> gone = {};                   ///< both nodes lack them
+  std::optional<std::vector<std::string>> behind = {};  ///< all that the other node owes; absent: nothing new
 };
 
 /// Sets `found.rolled_out`, and adds to `found.expiring`. Returns the doubts.

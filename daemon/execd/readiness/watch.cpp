@@ -159,7 +159,9 @@ void ReadinessWatch::begin() {
     machine.now = wall_now();
     machine.rolled_out = record.entries();
     // After a failure, the next examination has the same news.
-    machine.learns = [&record](const RecordNews& news) { static_cast<void>(record.follow(news.learnt, news.gone)); };
+    machine.learns = [&record](const RecordNews& news) {
+      static_cast<void>(record.follow(news.learnt, news.gone, news.behind));
+    };
     Readiness found = examine_readiness(order.subjects, machine);
     found.round = order.round;
     const bool is_rejected = is_service && corosync_rejects_its_files(machine);

@@ -115,6 +115,27 @@ def test_the_record_outlasts_a_power_cut(c):
     c.duet("server4", f"rollout {PEM} {PEM}")
 
 
+def test_a_node_that_is_behind_serves_only_if_it_must(c):
+    """A preference does not draw the service to it. If it serves after all, it still says that it is behind."""
+    _pair(c)
+    c.duet("server4", "consent withdraw")
+    c.duet("server4", "cluster stop")
+    c.duet("server1", "constraint location hagroup prefers server4")
+    certificate = _renew(c, "server1")
+    c.duet("server4", "cluster start --wait=30")
+    _await_reason(c, "it does not allow that file to be written", "server4")
+    expect(c.where("haproxy") == "server1", "the service has gone to the old certificate")
+    c.wait(lambda: "!" in c.sh("server4", "cat /var/lib/duet-execd/rolled-out"), 20, "server4 notes its lag", 0.3)
+    c.duet("server1", "cluster stop --force")
+    c.sh("server4", "systemctl restart duet-execd")
+    _await_reason(c, "is behind with the roll-out of haproxy/certs/site.pem", "server4")
+    c.duet("server4", "consent give")
+    c.duet("server1", "cluster start --wait=30")
+    _expect_served(c, certificate)
+    c.duet("server1", "constraint delete location-hagroup-server4-INFINITY")
+    c.wait_settled()
+
+
 def test_a_change_on_both_nodes_is_kept(c):
     """Nothing is overwritten, and the health names both nodes until one version is rolled out."""
     _pair(c)
@@ -155,7 +176,8 @@ def test_a_certificate_that_ends_soon(c):
     c.sh("server1", RENEW)
     for node in c.nodes:
         _await_reason(c, f"the certificate {PEM} of haproxy expires on", node)
-    c.duet("server1", "node reboot server4")
+    said = c.duet("server1", "node reboot server4")
+    expect("rebooted; all services run" in said.stdout + said.stderr, str(said))
     _renew(c, "server4")
     c.wait_settled()
 
@@ -223,3 +245,21 @@ def test_ten_renewals(c):
 
 
 test_ten_renewals.long = True
+
+
+def test_a_start_that_lacked_the_file_is_repeated(c):
+    """The instance of a clone starts before the catch-up, and fails. Nobody has to clean that up."""
+    _pair(c)
+    c.duet("server1", "resource group remove hagroup haproxy")
+    c.duet("server1", "resource clone haproxy --wait=30")
+    c.duet("server4", "cluster stop")
+    c.duet("server4", "consent withdraw")
+    c.sh("server4", f"rm {PEM}")
+    _renew(c, "server1")
+    c.duet("server4", "cluster start")
+    c.wait(lambda: "start failed" in c.text_status("server1"), 40, "the failed start", 0.3)
+    c.duet("server4", "consent give")
+    c.wait(lambda: c.runs_haproxy("server4"), 45, "haproxy runs on server4", 0.5)
+
+
+test_a_start_that_lacked_the_file_is_repeated.fresh = True

@@ -17,6 +17,19 @@ TEST_CASE("failback: only the return to a preferred node waits", "[policy]") {
   CHECK_FALSE(waits("primitive B\non B server1 running\ncolocation c A with B 2"));
 }
 
+TEST_CASE("failback: a preferred node that is behind with a roll-out gets the service only in a failover", "[policy]") {
+  const auto place = [](const std::string& more, const char* resource, Lag lag) {
+    Scene scene{"primitive A\nprimitive B\nlocation l A server1 1\non A server4 running\n" + more};
+    scene.input.state.nodes[NodeId{4}].fitness.readiness = Readiness{.rolled_out = {{resource, "site.pem", "", lag}}};
+    return scene.plan().placement.at("A").node;
+  };
+  CHECK(place("", "A", Lag::pending) == NodeId{4});
+  CHECK(place("group G A B\non B server4 running", "B", Lag::refused) == NodeId{4});
+  CHECK(place("", "A", Lag::none) == NodeId{1});
+  CHECK(place("", "B", Lag::pending) == NodeId{1});
+  CHECK(place("node server4 standby=on", "A", Lag::pending) == NodeId{1});
+}
+
 TEST_CASE("failback: the delay of a member that cannot run holds no group back", "[policy]") {
   const Scene scene{
       "primitive A\nprimitive B failback-delay=30s\ngroup G A B\nlocation l A server1 1\non A server4 running\n"
