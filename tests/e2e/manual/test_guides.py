@@ -67,16 +67,16 @@ def test_maintenance(c):
 
 
 def test_rollouts(c):
-    """A configuration and a certificate are rolled out, and the idle node serves the renewed certificate."""
+    """A configuration and certificates are rolled out, and a node that was stopped gets the newest one."""
     first_cluster(c)
-    renewed = certificate()
+    newest = certificate()
     with Page(c, "docs/guides/rollouts.md") as page:
         page.play(before="site.pem")
         c.server1.write("/root/draft.cfg", c.sh("server1", "cat /root/draft.cfg") + "\n" + TLS)
-        c.server1.write("/root/site.pem", certificate())
-        c.server1.write("/root/renewed.pem", renewed)
+        for name, text in (("site", certificate()), ("renewed", certificate()), ("newest", newest)):
+            c.server1.write(f"/root/{name}.pem", text)
         page.play()
-    c.wait(lambda: c.sh("server4", "cat /etc/haproxy/site.pem") == renewed.strip(), 30, "server4 has the renewal")
+    expect(c.sh("server4", "cat /etc/haproxy/site.pem") == newest.strip(), "server4 lacks the newest certificate")
 
 
 def test_configuration_file(c):
