@@ -45,6 +45,8 @@ configuration.
 duet alert create id=ops type=webhook url=https://ops.example/duet secret=@/root/hook.key meta summary=true
 ```
 
+The options are:
+
 *url*
 	Where to post; each recipient's value is a further URL. *http://* works, with a warning. Its path may be the
 	credential, so only *duet alert config* and a backup have it. *duet apply* keeps the stored URL where an export has
@@ -199,6 +201,8 @@ reason in *desc*, and a test is the attribute *alert-test*. A summary has the va
 its first event, and the rest is appended to *desc*. Unlike Pacemaker, Duet does not report the first success of a
 recurring monitor.
 
+Duet adds these variables:
+
 *DUET\_alert\_kind*, *DUET\_alert\_id*, *DUET\_alert\_cluster*
 	As *kind*, *id* and *cluster* of a webhook.
 
@@ -223,6 +227,8 @@ alert log-recipient failed on server4: timed out after 30s; to try again there: 
 A webhook's failure includes the beginning of the receiver's answer. The warning ends when a later notification or a
 test succeeds, or when the recipient is changed. An agent's success with a health notification does not count,
 because the warning itself causes one. *journalctl -u duet-alertd* lists every delivery.
+
+What follows depends on the failure:
 
 An agent fails or times out
 	That notification is not sent again, as in Pacemaker.

@@ -43,6 +43,8 @@ is filled, and its checks have passed. A clone without roles serves while one in
 colocated with such a clone also needs the instance on its own node. An incident is _restored_ when each of its
 services has served again.
 
+When an outage begins depends on why the service goes down:
+
 Its node is lost
 	Its outage begins: At the last contact with that node, an estimate that can be off by a second.
 
@@ -87,6 +89,8 @@ hagroup runs on server4. The last move of hagroup:
   Cause:  fencing: server1 was fenced (unreachable)
   Away:   3.512s
 ```
+
+The cause says why the service left its node:
 
 *fencing*
 	The service left because: Its node was fenced, or confirmed to be off.
@@ -134,13 +138,15 @@ from them and may change.
 	The resource; *subject* also names a fence device.
 
 *action*, *result*
-	See the next table.
+	See below.
 
 *status*, *exit\_code*, *interval\_ms*
 	Of an agent's operation.
 
 *detail*
 	The reason, the agent's message, or the administrator's command.
+
+Each kind has these actions and results:
 
 resource
 	Action: *start*, *stop*, *promote*, *demote*, *migrate\_to*, *migrate\_from*, *reload*, *monitor*, *probe*.
@@ -221,6 +227,8 @@ configuration, fencing
 
 A node keeps 1,000 events. Each sort of event has a share that the other sorts cannot displace, and may use what
 they leave free.
+
+The shares are:
 
 The steps of fencings, and the event that caused each
 	Share: 250.

@@ -81,6 +81,8 @@ A note names any other constraint that stays and may be the old form of an edite
 *duet verify cluster.duet* works wherever Duet is installed, for example in a commit hook. It needs no root, and
 reads no secret.
 
+Its exit codes are:
+
 0
 	The file is valid. *-v* adds the warnings.
 
@@ -118,6 +120,8 @@ config --output-format=cmd* has no frame, so a cut in that output goes unnoticed
 
 *apply* keeps the _operating state_ that the file does not mention, also with *--prune*, and prints a note for each
 item; in JSON these are the *notes*. *diff -f* ignores it. *config restore* and *rollback* replace it.
+
+These items are operating state:
 
 Standby or maintenance of a node
 	Ended in the file by: *standby=off*, *maintenance=off*

@@ -33,6 +33,8 @@ duet resource track web haproxy process=haproxy interval=2s weight=2
 
 The import lists each directive with its file and line, and exits with 1 if the last list is not empty.
 
+The lists have, for example:
+
 Carried over
 	Addresses, routes, priorities, scripts.
 
@@ -57,6 +59,8 @@ machine that runs the import.
 # THE DIRECTIVES
 
 The import reads a file as keepalived 2.4 does.
+
+Each directive is followed by what it becomes:
 
 *vrrp\_instance*
 	An address, or a group if it has several addresses or a route. Two instances with opposite priorities stay
@@ -208,6 +212,8 @@ before, and the permissions of its scripts are removed.
 
 The cluster is stopped and disabled. It stays in maintenance, and a later takeover replaces its resources and ends a
 standby. Changes made in Duet are not carried back.
+
+The special cases are:
 
 Duet has a resource that *keepalived.conf* lacks
 	Refused. Add it there or delete it; *--force* leaves it as it is.

@@ -16,6 +16,8 @@ and describes the package duet-pcs.
 
 *duet import* changes no cluster. It prints three lists, and exits with 1 if the last one is not empty.
 
+The lists have, for example:
+
 Carried over
 	Resources, groups, clones, constraints, location rules, defaults, fence devices and levels, sbd with disks, alerts.
 	Templates are copied into their resources. Tags are kept. Constraints on sets, tags and patterns become those of
@@ -102,6 +104,8 @@ Pacemaker's tuning properties, location constraints on fence devices, and constr
 are stored with a warning that they have no effect. That includes a colocation of a member with a later member of
 its group: disabling the later one does not stop the earlier one.
 
+These words of pcs have a special meaning in Duet:
+
 *regexp%PATTERN* in a location
 	A rule for each resource that matches now, with the id *ID-RESOURCE*. It adds to that resource's own constraints.
 	Repeat the command for later resources.
@@ -152,6 +156,8 @@ done > cluster.duet
 Put *pcs node attribute --output-format=cmd* first if you use node attributes. Then check the file with *duet verify
 cluster.duet*. pcs leaves out some constraints, with a warning; an import of the CIB has them.
 
+Duet treats these parts of an export as follows:
+
 The id of an operation, a fencing level or a set of defaults
 	Not stored.
 
@@ -178,6 +184,8 @@ A value that *cibsecret* keeps
 The pcs way of forming a cluster works too. Run *passwd hacluster* on each node, then *duet cluster auth*, *duet
 cluster setup* and *duet cluster start --all*. Pairing by password gives no consent to roll-outs; *duet consent
 give* on each node does.
+
+This is what happens if a script does one of the following:
 
 Begins with *pcs cluster destroy*
 	On a machine without a cluster, it removes Debian's sample ring and asks nothing. A member needs *--yes*.
@@ -305,6 +313,8 @@ failure. The fence-peer scripts of drbd-utils change the CIB; use Duet's handler
 
 Duet does not read crmsh's syntax. To bring a configuration over, import the output of *cibadmin --query*. Each
 command takes effect at once, without a *commit*.
+
+Each command of crmsh is followed by that of Duet:
 
 *crm status*
 	*duet status*

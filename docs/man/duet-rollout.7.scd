@@ -31,26 +31,28 @@ During a move, the command waits up to 60 s for the service to start. From then 
 
 # WHILE A NODE IS AWAY
 
-If the other node is stopped or lost, this one takes steps 1 to 3 alone, and records the content. If that node goes
-away during the roll-out, the command begins again. Back in the cluster, the node catches up by itself. It gets the
-recorded content, even if the file here was edited since; after several roll-outs, the newest of each file. Its own
-consent and tests apply, and a trial if the service runs there, also in maintenance. Doubts no longer stop it. Files
-that were rolled out together arrive together.
+If the other node is stopped or lost, this one takes steps 1 to 3 above alone, and records the content. If that node
+goes away during the roll-out, the command begins again. Back in the cluster, the node catches up by itself. It gets
+the recorded content, even if the file here was edited since; after several roll-outs, the newest of each file. Its
+own consent and tests apply, and a trial if the service runs there, also in maintenance. Doubts no longer stop it.
+Files that were rolled out together arrive together.
 
 Until then the health says that the node is behind, and a command that would move the service there needs *--force*.
 A failover is never held back. The record outlasts reboots of either node, but this node must be in the cluster for
 the other to catch up.
 
+Each message of the health is followed by what to do:
+
 server4 is behind with the roll-out of NAME
 	Bring that node back.
 
-\...: it does not allow that file to be written
+It is behind, and: it does not allow that file to be written
 	Give the consent there, for the same path. The node goes on within 15 s.
 
-\...: the file fails the test there
+It is behind, and: the file fails the test there
 	*duet rollout NAME FILE --dry-run* shows the complaint. After a repair, the node goes on within 15 s.
 
-\...: the file has failed its installation or trial there
+It is behind, and: the file has failed its installation or trial there
 	The node has its old file, and does not try again. Repair it, and repeat the roll-out.
 
 NAME has changed on both server1 and server4
@@ -99,6 +101,8 @@ These findings fail a roll-out, however the service is reloaded:
 A roll-out also stops if Duet cannot tell that the new content works. Messages call that a doubt. The command ends
 with exit code 107, and both nodes have their old file. *--force* goes on: it still runs the tests and the trial,
 and prints what it overrode. *--yes* does not.
+
+Each such case is followed by what to do:
 
 Nothing tests whether the service can start with the file
 	Give the resource a *ready-test*.

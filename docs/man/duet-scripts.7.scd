@@ -49,7 +49,9 @@ duet resource untrack RESOURCE NAME...
 A second *track* with the same resource and name replaces the first. A tracker runs whether or not the node has the
 resource, also in standby and maintenance. It never restarts anything; a service check does that.
 
-None of the next three
+The settings are:
+
+No *url*, *process* or *interface*
 	The program of the line *track NAME* must exit with 0.
 
 *url*
@@ -79,6 +81,8 @@ None of the next three
 
 *reverse*
 	See below. Default: *false*.
+
+These examples show the effect of *weight* on a node:
 
 0
 	While it fails, the resource must not run there, even if it fails on both nodes. With *reverse=true*: The same
@@ -113,6 +117,8 @@ duet resource notify RESOURCE none
 ```
 
 Each command replaces the resource's earlier one. A group and each of its members can have scripts of their own.
+
+A node enters each state as follows:
 
 MASTER
 	The node enters it: When the resource has started there. Of a group, its addresses and routes count, or all members

@@ -13,6 +13,8 @@ A service with the meta attribute *requires=nothing* is stateless: Duet starts i
 *requires=quorum* has the same meaning, and *requires=* ends it. It is never a default.
 _/usr/share/doc/duet/guides/stateless.md_ shows the usual cases.
 
+A stateless service differs from the default in these situations:
+
 The active node is lost, with or without its fence device
 	*requires=nothing*: Starts when corosync reports the loss. Default: Starts after a fencing, or after a person's
 	confirmation.
@@ -54,6 +56,8 @@ still the preferred survivor. If it lives and reaches a device, it powers off th
 The survivor asks the network for the addresses of the service, by ARP or neighbour discovery, whatever the agent
 is. It begins when the peer's heartbeat is overdue, so the result is there when corosync reports the loss. The same
 rule holds for every address, and for what must run beside it, while *stonith-enabled=false*.
+
+What follows depends on the result:
 
 Nobody answers, or the interface uses no ARP, as *lo*
 	The service starts.
@@ -131,6 +135,8 @@ With fencing disabled these rules hold for a service of addresses, routes, hapro
 # WHAT IS ACCEPTED
 
 The service is the resource or group with the attribute, and all that mandatory orders and colocations tie to it.
+
+Whether Duet accepts a part depends on its kind:
 
 A floating address
 	Accepted: Required. Not in another network namespace.
