@@ -216,7 +216,8 @@ _/run/duet/sbd-relied-on_
 _/var/lib/duet-execd_
 	The record of a change to these files that is in progress, and the saved state of a destroyed cluster.
 	The file _rejoin_ has the next boot start the cluster once, after *duet node reboot*.
-	The directory _replaced_ has the last five versions of each file that a roll-out has replaced.
+	The directory _replaced_ has the last five versions of each file that a roll-out has replaced,
+	private keys included. It outlasts *duet cluster destroy*.
 	The list _rolled-out_ names the files that roll-outs have written, and _owed_ has the contents that the other node
 	still lacks.
 

@@ -99,7 +99,7 @@ The health warns if a file in a resource's *ready-files* cannot be read, or has 
 minutes. *duet init* puts the equal files of haproxy, nginx or Apache there, by their base names in the server's
 directory. Without that, only doctor compares haproxy's configuration.
 
-Every file that a roll-out has written is compared too, without an entry in *ready-files*. The health warns at once
+Every file that a roll-out has written is compared too, without an entry in *ready-files*. At its next examination, the health warns
 if one node lacks it. Delete it on both nodes to end its comparison. Other files in its directory may differ, unless
 there are more than 48 rolled-out files: the directories with the most are then compared as a whole.
 

@@ -38,6 +38,8 @@ own consent and tests apply, and a trial if the service runs there, also in main
 Files that were rolled out together arrive together.
 
 Until then the health says that the node is behind, and a command that would move the service there needs *--force*.
+A location preference does not draw the service there meanwhile. A start that fails there is tried again after the
+catch-up. A node that has learnt of its lag keeps saying so while the other node is away.
 A failover is never held back. The record outlasts reboots of either node, but this node must be in the cluster for
 the other to catch up.
 

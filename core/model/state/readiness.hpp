@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Readiness: whether a node could run a resource if it had to. What the configuration asks to be examined, and what the
-// reports of the nodes say. It only warns: placement never reads it.
+// reports of the nodes say. Only a lag affects placement (failback).
 #pragma once
 
 #include <span>
