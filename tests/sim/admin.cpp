@@ -57,8 +57,7 @@ void SimAdmin::use_newer_feature(int node, std::uint64_t salt) {
 void SimAdmin::adopt(int node, Rng& rng) {
   send(node, action_request(GiveUpBranch{}, "config adopt"), "adopt", "");
   if (!rng.chance(1, 3)) return;
-  world_.scheduler.after(rng.between(0ms, 5ms),
-                         [this, node] { send(1 - node, action_request(GiveUpBranch{}, "config adopt"), "adopt", ""); });
+  world_.scheduler.after(rng.between(0ms, 5ms), [this, node] { command(1 - node, "adopt"); });
 }
 
 void SimAdmin::command(int node, const std::string& words) {
