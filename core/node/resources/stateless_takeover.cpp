@@ -95,7 +95,10 @@ StatelessTakeover::Peer StatelessTakeover::where_is(NodeId peer) {
     return now() < *heard + heartbeat_overdue ? Peer::present : Peer::late;
   }
   absent_since_ = absent_since_.value_or(now());
-  if (!node.in_ledger || is_proven) return has_waited(view_.transport().gives_up_after) ? Peer::long_down : Peer::down;
+  if (!node.in_ledger || is_proven) {
+    // Evidence from an earlier duetd can be of any age.
+    return !peer_.last_heard(peer) || has_waited(view_.transport().gives_up_after) ? Peer::long_down : Peer::down;
+  }
   if (node.evidence) return Peer::assumed;
   if (!view_.in_group(self()) || !view_.knows_machines()) return Peer::doubtful;
   if (node.unclean && peer_.saw_machine_loss() && peer_.had_common_join() && !view_.waits_for_all())
