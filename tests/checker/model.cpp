@@ -163,6 +163,8 @@ void ClusterModel::follow_takeovers(const TraceEvent& event) {
   const std::string resource{event.get("resource")};
   if (may_take_over(event.node, resource)) taken_over_.insert(resource);
   if (!is_beside_unfenced(event.node)) taken_over_.erase(resource);
+  // With fencing disabled the peer only counts as down, and its return is handled as after any takeover.
+  if (event.get("evidence").starts_with("off-") && is_stateless(event.node, resource)) taken_over_.insert(resource);
 }
 
 const std::vector<std::string>* ClusterModel::stateless_addresses(NodeNumber id, const std::string& resource) const {

@@ -103,4 +103,18 @@ TEST_CASE("S26: only the surplus address may stop before what follows it", "[che
   check_limit("S14", trace("ip,web>ip;", "@"), "truth_up", "decision");
 }
 
+TEST_CASE("S26: an address is also surplus after a takeover with fencing disabled", "[checker][S26]") {
+  check_limit("S14",
+              R"(5 n2/b commit_durable step=entry hash=h groups=ip,web; stateless=ip,web>ip;
+  5 n2/b commit_durable step=committed hash=h
+  5 -- config hash=h groups=ip,web;
+)" + stateless_pair("ip,web>ip; groups=ip,web;") +
+                  R"(6 n2/b truth_up resource=web
+  12 n1/a op_begin resource=ip action=start op=3.1.1 mode=inplace evidence=@-1-a-1-1
+  13 n1/a truth_up resource=ip
+  60 n2/b exec_begin resource=ip action=stop
+)",
+              "off", "E3");
+}
+
 }  // namespace duet::checker
