@@ -247,6 +247,8 @@ void ClusterModel::on(Duration now, const TraceEvent& event) {
       node.daemon = event.kind == TraceKind::proc_start;
       node.daemon_changed = now;
       node.daemon_met_peer = false;
+      // A node that has left the cluster starts anew, as after a boot.
+      if (event.get("clean") == "yes" && event.get("why") == "stopped") node.has_met_peer = node.lost_peer = false;
       node.joined.clear();
       node.greeted.clear();
       node.end_view(now);

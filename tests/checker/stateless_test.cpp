@@ -90,6 +90,17 @@ TEST_CASE("S26: the leave to run twice ends with the next ordinary start", "[che
               "probe", "start");
 }
 
+TEST_CASE("S26: a duetd without quorum starts alone after a clean leave, and not after a crash", "[checker][S26]") {
+  check_limit("S1b", stateless_pair() + R"(7 n1/a view members=1,2 ring=3
+  7 n1/a join member=2 member_boot=b step=joined
+  8 n1/a proc_exit process=duetd why=stopped clean=@
+  9 n1/a proc_start process=duetd
+  9 n1/a view corosync=1 quorate=no
+  9 n1/a view members=1 ring=4
+)" + hears_silence + takes_address,
+              "yes", "no");
+}
+
 TEST_CASE("S26: only the surplus address may stop before what follows it", "[checker][S26]") {
   const auto trace = [](const std::string& services, const std::string& taken) {
     return "5 n2/b commit_durable step=entry hash=h groups=ip,web; stateless=" + services + R"(
