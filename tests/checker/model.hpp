@@ -141,6 +141,8 @@ class ClusterModel {
   [[nodiscard]] bool may_take_over(NodeNumber id, const std::string& resource) const;
   /// From such a start until the next one that needs no such leave. Only then may both nodes run the resource.
   [[nodiscard]] bool is_taken_over(const std::string& resource) const { return taken_over_.contains(resource); }
+  /// Without evidence, on a node that has not met its peer. The peer may be in a boot of which this node has no record.
+  [[nodiscard]] bool is_lone_start(const TraceEvent& start) const;
   /// In truth, whatever the cluster believes.
   [[nodiscard]] const std::set<Place>& up() const { return up_; }
   [[nodiscard]] bool is_up(const std::string& resource, NodeNumber id) const { return up_.contains({resource, id}); }

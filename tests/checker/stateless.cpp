@@ -42,7 +42,8 @@ class UnansweredStart final : public Checker {
         std::erase_if(*places, [&](const Place& one) { return one.second == event.node; });
       std::erase_if(heard_, [&](const auto& one) { return one.first.second == event.node; });
     }
-    if (event.kind == TraceKind::op_begin && event.get("action") == "start") check(now, place());
+    if (event.kind == TraceKind::op_begin && event.get("action") == "start")
+      check(now, place(), model_.is_lone_start(event));
   }
 
  private:
@@ -90,10 +91,10 @@ class UnansweredStart final : public Checker {
                          without_fencing_.contains(model_.node(node).disk.committed));
   }
 
-  void check(Duration now, const Place& start) {
+  void check(Duration now, const Place& start, bool is_lone) {
     const auto& [resource, node] = start;
     const std::vector<std::string>* addresses = model_.stateless_addresses(node, resource);
-    if (addresses == nullptr || !model_.is_beside_unfenced(node)) return;
+    if (addresses == nullptr || (!is_lone && !model_.is_beside_unfenced(node))) return;
     evaluated();
     const auto has_run_here = [&, at = node](const Place& one) {
       return one.second == at && model_.stateless_addresses(at, one.first) != nullptr;

@@ -101,6 +101,25 @@ TEST_CASE("S26: a duetd without quorum starts alone after a clean leave, and not
               "yes", "no");
 }
 
+TEST_CASE("S26: a lone start needs its silence also beside a boot that it has no record of", "[checker][S26]") {
+  const auto trace = [](const std::string& services, const std::string& silent_from) {
+    return stateless_pair(services) + R"(6 n1/a evidence evidence_kind=E3 id=E3-1 target=2 target_boot=b
+  7 n1/c boot
+  7 n1/c proc_start process=duetd
+  7 n2/d boot
+  8 n2/d truth_up resource=ip
+  8 n1/c view members=1 ring=4
+  )" + silent_from +
+           R"( n1/c decision rule=address_heard resource=ip what=silent
+  11 n1/c decision rule=address_heard resource=ip what=silent
+  12 n1/c op_begin resource=ip action=start op=3.1.1 mode=inplace
+  13 n1/c truth_up resource=ip
+)";
+  };
+  check_limit("S1a", trace("@", "10"), "ip>ip;", "other>other;");
+  check_limit("S26", trace("ip>ip;", "@"), "10", "10.1");
+}
+
 TEST_CASE("S26: only the surplus address may stop before what follows it", "[checker][S26]") {
   const auto trace = [](const std::string& services, const std::string& taken) {
     return "5 n2/b commit_durable step=entry hash=h groups=ip,web; stateless=" + services + R"(
