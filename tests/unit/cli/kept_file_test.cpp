@@ -46,9 +46,9 @@ TEST_CASE("apply: an edited location or colocation does not leave the old one in
     CAPTURE(first, second);
     FiledCluster cluster;
     const std::string rest = cluster.run("export cmd").out + three_dummies;
-    cluster.apply(rest + "duet constraint " + first + "\n");
+    cluster.apply(formatted("{}duet constraint {}\n", rest, first));
     const ClusterConfig before = cluster.config();
-    const std::string edited = rest + "duet constraint " + second + "\n";
+    const std::string edited = formatted("{}duet constraint {}\n", rest, second);
     const Printed refused = cluster.attempt(edited);
     CHECK(refused.code == 107);
     CHECK_THAT(refused.err, Catch::Contains("would stay in force") && Catch::Contains("--prune") &&
