@@ -162,7 +162,7 @@ void ClusterModel::follow_takeovers(const TraceEvent& event) {
   if (stateless_.empty() || event.kind != TraceKind::op_begin || event.get("action") != "start") return;
   const std::string resource{event.get("resource")};
   if (may_take_over(event.node, resource)) taken_over_.insert(resource);
-  if (!is_beside_unfenced(event.node)) taken_over_.erase(resource);
+  if (!is_beside_unfenced(event.node) && !is_taken_over_unseen(event.node, resource)) taken_over_.erase(resource);
   if (is_lone_start(event) && is_stateless(event.node, resource)) taken_over_.insert(resource);
   // With fencing disabled the peer only counts as down, and its return is handled as after any takeover.
   if (event.get("evidence").starts_with("off-") && is_stateless(event.node, resource)) taken_over_.insert(resource);
@@ -178,6 +178,12 @@ bool ClusterModel::is_beside_unfenced(NodeNumber id) const {
   const NodeNumber other = 3 - id;
   const auto may_run = [&](const std::string& boot) { return !excluded(id, other, boot, nullptr, false); };
   return !node(id).view.contains(other) && std::ranges::any_of(recorded(id, other), may_run);
+}
+
+bool ClusterModel::is_taken_over_unseen(NodeNumber id, const std::string& resource) const {
+  const NodeNumber other = 3 - id;
+  return is_taken_over(resource) && is_up(resource, other) && !node(id).view.contains(other) &&
+         !node(other).has_met_peer && !lied_about(node(other).boot);
 }
 
 bool ClusterModel::is_lone_start(const TraceEvent& start) const {

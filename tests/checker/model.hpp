@@ -143,6 +143,8 @@ class ClusterModel {
   [[nodiscard]] bool is_taken_over(const std::string& resource) const { return taken_over_.contains(resource); }
   /// Without evidence, on a node that has not met its peer. The peer may be in a boot of which this node has no record.
   [[nodiscard]] bool is_lone_start(const TraceEvent& start) const;
+  /// The peer of `id` has come back and started the resource alone, so the evidence of `id` is about the past.
+  [[nodiscard]] bool is_taken_over_unseen(NodeNumber id, const std::string& resource) const;
   /// In truth, whatever the cluster believes.
   [[nodiscard]] const std::set<Place>& up() const { return up_; }
   [[nodiscard]] bool is_up(const std::string& resource, NodeNumber id) const { return up_.contains({resource, id}); }

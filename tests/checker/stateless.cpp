@@ -94,12 +94,14 @@ class UnansweredStart final : public Checker {
   void check(Duration now, const Place& start, bool is_lone) {
     const auto& [resource, node] = start;
     const std::vector<std::string>* addresses = model_.stateless_addresses(node, resource);
-    if (addresses == nullptr || (!is_lone && !model_.is_beside_unfenced(node))) return;
+    const bool lacks_evidence = is_lone || model_.is_beside_unfenced(node);
+    if (addresses == nullptr || (!lacks_evidence && !model_.is_taken_over_unseen(node, resource))) return;
     evaluated();
     const auto has_run_here = [&, at = node](const Place& one) {
       return one.second == at && model_.stateless_addresses(at, one.first) != nullptr;
     };
-    const bool is_first = !model_.node(node).has_met_peer && std::ranges::none_of(touched_, has_run_here);
+    const bool is_first =
+        lacks_evidence && !model_.node(node).has_met_peer && std::ranges::none_of(touched_, has_run_here);
     for (const std::string& address : *addresses) {
       // A node that believes it has the address asks nobody, but it does ask before it starts that address.
       if (address != resource && (held_.contains({address, node}) || model_.is_up(address, node))) continue;

@@ -120,6 +120,30 @@ TEST_CASE("S26: a lone start needs its silence also beside a boot that it has no
   check_limit("S26", trace("ip>ip;", "@"), "10", "10.1");
 }
 
+TEST_CASE("S26: old evidence needs a silence too once the peer has started alone", "[checker][S26]") {
+  const auto trace = [](const std::string& action, const std::string& heard) {
+    return stateless_pair() + R"(6 n2/b commit_durable step=entry hash=h stateless=ip,web>ip;
+  6 n2/b commit_durable step=committed hash=h
+  6 n1/a view members=1 left=2 reason=node_down ring=4
+  6 n1/a evidence evidence_kind=E3 id=E3-1 target=2 target_boot=b
+  7 n2/d boot
+  7 n2/d proc_start process=duetd
+  7 n2/d view members=2 ring=5
+  7 n2/d decision rule=address_heard resource=ip what=silent
+  9 n2/d decision rule=address_heard resource=ip what=silent
+  9 n2/d op_begin resource=ip op=3.1.2 mode=inplace action=)" +
+           action + R"(
+  9 n2/d truth_up resource=ip
+  11 n1/a decision rule=address_heard resource=ip what=)" +
+           heard + R"(
+  12 n1/a op_begin resource=ip action=start op=3.1.1 mode=normal evidence=E3-1
+  13 n1/a truth_up resource=ip
+)";
+  };
+  check_limit("S1a", trace("@", "silent"), "start", "probe");
+  check_limit("S26", trace("start", "@"), "silent", "answered");
+}
+
 TEST_CASE("S26: only the surplus address may stop before what follows it", "[checker][S26]") {
   const auto trace = [](const std::string& services, const std::string& taken) {
     return "5 n2/b commit_durable step=entry hash=h groups=ip,web; stateless=" + services + R"(
