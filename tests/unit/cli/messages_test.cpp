@@ -26,7 +26,7 @@ TEST_CASE("messages: wrong input gives its message and code, and nothing is aske
       {"resource create V twin", 109, "Error: 'twin' matches several agents: ocf:alpha:twin, ocf:beta:twin\n"},
       {"resource create V IPaddr2 ip=1 ipp=2", 1,
        "Error: 'ipp' is not a parameter of ocf:heartbeat:IPaddr2\n  Fix:  did you mean 'ip'?  all 5: duet resource "
-       "describe IPaddr2\n"},
+       "describe ocf:heartbeat:IPaddr2\n"},
       {"resource create V systemd:haproxy port=80", 1, "Error: 'port' is not a parameter of systemd:haproxy\n"},
       {"property set no-quorum-policyy=stop", 1,
        "Error: no property 'no-quorum-policyy'\n  Fix:  did you mean 'no-quorum-policy'?\n"},
