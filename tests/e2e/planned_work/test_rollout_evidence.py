@@ -209,7 +209,7 @@ def test_without_evidence(c):
         c.duet("server1", "resource meta pool ready-test=pool")
         _roll_out(c, "pool /root/draft", 107, "not seen to open")
         c.sh("server1", "touch /srv/rolled/reads")
-        _roll_out(c, "pool /root/draft --safe")
+        _roll_out(c, "pool /root/draft --safe", 0, "pool has no check")
 
 
 def test_a_file_that_only_the_active_node_has(c):
