@@ -157,6 +157,8 @@ gets all or none:
 duet rollout haproxy.cfg /root/draft.cfg /etc/haproxy/site.pem /root/site.pem
 ```
 
+A private key is refused as the new content of a file that had none and that all users can read.
+
 A new file belongs to root, and has mode 0600. Missing directories within the consent are made with mode 0755. A
 failed trial removes both. Duet refuses a roll-out after which an unencrypted PEM key and its certificate would no
 longer match. The haproxy example has a hook for certbot.

@@ -22,6 +22,10 @@ const FilePlace* consent_for(const FilePlaces& places, const std::string& path) 
   return found == places.end() ? nullptr : &*found;
 }
 
+bool has_private_key(std::string_view content) {
+  return content.contains("PRIVATE KEY-----");
+}
+
 /// The other node has a line for this name, and this one has none. Empty unless exactly one place has such a file.
 std::string path_of_base_name(const FilePlaces& places, const std::string& name) {
   std::set<std::string> paths;
@@ -111,6 +115,14 @@ Result<void> check_target(const ReadinessList& list, const ListedContent& file) 
   if (!missing.empty() && consent_for(list.places, missing.front()) == nullptr) {
     return fail(Errc::refused, formatted("the directory {} does not exist", missing.front().string()),
                 "a roll-out makes directories only within the consent", "create it on that node");
+  }
+  // A replaced file keeps its mode, which was chosen for what it had until now.
+  std::error_code unknown;
+  const auto mode = std::filesystem::status(path, unknown).permissions();
+  if (present && (mode & std::filesystem::perms::others_read) != std::filesystem::perms::none &&
+      has_private_key(file.content.view()) && !has_private_key(present->view())) {
+    return fail(Errc::refused, formatted("all users can read {}, and the new content has a private key", path), "",
+                formatted("on both nodes: chmod o-r {}", shell_word(path)));
   }
   // duet-execd takes other files beside the fence key for steps of its own changes.
   if (is_key && (present || file.name.contains("duet-")))

@@ -117,6 +117,18 @@ TEST_CASE("roll-out: no directory is made outside of the consent", "[admind][rol
   CHECK(host.refusal(FileStep::test, "site/a.pem").empty());
 }
 
+TEST_CASE("roll-out: no private key comes into a file that all users can read", "[admind][rollout]") {
+  duet::test::skip_unless_root();
+  const char* const key = "-----BEGIN PRIVATE KEY-----\n";
+  Host host;
+  host.consent();
+  REQUIRE(host.refusal(FileStep::supply, "haproxy/a.pem").empty());
+  const std::string path = host.directory.file("haproxy/a.pem");
+  CHECK(host.refusal(FileStep::test, "haproxy/a.pem", key).empty());
+  std::filesystem::permissions(path, std::filesystem::perms::others_read, std::filesystem::perm_options::add);
+  CHECK_THAT(host.refusal(FileStep::test, "haproxy/a.pem", key), Catch::Contains("all users can read"));
+}
+
 TEST_CASE("roll-out: a new node takes a fence key that it lacks, and nothing else there", "[admind][rollout][V15]") {
   duet::test::skip_unless_root();
   Host host;
