@@ -45,14 +45,15 @@ ClusterConfig with_any_urls(ClusterConfig config) {
   return config;
 }
 
-std::vector<Finding> findings_in(const ClusterView& view, const ClusterConfig& config) {
+/// `is_draft`: it is yet to be applied, so an option without effect is worth a warning.
+std::vector<Finding> findings_in(const ClusterView& view, const ClusterConfig& config, bool is_draft = false) {
   std::vector<Finding> findings = view.unsafe;
   findings.append_range(fencing_findings(config, view.state));
   findings.append_range(validate(config));
   for (auto& finding : review_options(config)) {
-    if (!finding.is_error()) continue;
-    std::erase_if(findings, [&](const Finding& told) { return !told.is_error() && told.repeats(finding); });
-    findings.push_back(std::move(finding));
+    if (finding.is_error())
+      std::erase_if(findings, [&](const Finding& told) { return !told.is_error() && told.repeats(finding); });
+    if (finding.is_error() || is_draft) findings.push_back(std::move(finding));
   }
   return findings;
 }
@@ -103,15 +104,12 @@ Outcome<std::vector<Finding>> findings_of_commands(Shell& shell, const Invocatio
   made.effective = config;
   shell.connect_to(fixed_connection(std::move(made)));
   const auto view = DUET_TRY(shell.view());
-  std::vector<Finding> findings = findings_in(*view, config);
+  std::vector<Finding> findings = findings_in(*view, config, true);
   if (!has_errors(findings)) {  // the review needs a valid configuration, and its warnings repeat the findings
     const bool was_quiet = std::exchange(shell.quiet, true);
     const auto reviewed = review_change(shell, call, without_content(config), config);
     shell.quiet = was_quiet;
     if (!reviewed) findings.push_back(finding_of(reviewed.error().subject, reviewed.error(), true));
-  }
-  for (const Finding& finding : review_options(config)) {
-    if (!finding.is_error()) findings.push_back(finding);  // as `apply` would warn
   }
   findings.append_range(findings_of_agents(shell, call, config));
   for (Finding& finding : findings) {
