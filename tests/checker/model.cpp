@@ -161,11 +161,14 @@ void ClusterModel::follow_takeovers(const TraceEvent& event) {
     stateless_clones_.emplace(event.get("hash"), std::move(id));
   if (stateless_.empty() || event.kind != TraceKind::op_begin || event.get("action") != "start") return;
   const std::string resource{event.get("resource")};
-  if (may_take_over(event.node, resource)) taken_over_.insert(resource);
-  if (!is_beside_unfenced(event.node) && !is_taken_over_unseen(event.node, resource)) taken_over_.erase(resource);
-  if (is_lone_start(event) && is_stateless(event.node, resource)) taken_over_.insert(resource);
   // With fencing disabled the peer only counts as down, and its return is handled as after any takeover.
-  if (event.get("evidence").starts_with("off-") && is_stateless(event.node, resource)) taken_over_.insert(resource);
+  const bool has_no_proof = is_lone_start(event) || event.get("evidence").starts_with("off-");
+  if (may_take_over(event.node, resource) || (has_no_proof && is_stateless(event.node, resource))) {
+    taken_over_.insert(resource);
+    if (!node(event.node).has_met_peer) lone_copies_.emplace(resource, event.node);
+  } else if (!is_beside_unfenced(event.node) && !is_taken_over_unseen(event.node, resource)) {
+    taken_over_.erase(resource);
+  }
 }
 
 const std::vector<std::string>* ClusterModel::stateless_addresses(NodeNumber id, const std::string& resource) const {
@@ -177,13 +180,14 @@ const std::vector<std::string>* ClusterModel::stateless_addresses(NodeNumber id,
 bool ClusterModel::is_beside_unfenced(NodeNumber id) const {
   const NodeNumber other = 3 - id;
   const auto may_run = [&](const std::string& boot) { return !excluded(id, other, boot, nullptr, false); };
-  return !node(id).view.contains(other) && std::ranges::any_of(recorded(id, other), may_run);
+  const bool has_followed = !node(id).followed.empty() && may_run(node(id).followed);
+  return !node(id).view.contains(other) && (has_followed || std::ranges::any_of(recorded(id, other), may_run));
 }
 
 bool ClusterModel::is_taken_over_unseen(NodeNumber id, const std::string& resource) const {
   const NodeNumber other = 3 - id;
-  return is_taken_over(resource) && is_up(resource, other) && !node(id).view.contains(other) &&
-         !node(other).has_met_peer && !lied_about(node(other).boot);
+  return lone_copies_.contains({resource, other}) && !node(id).view.contains(other) && !node(other).has_met_peer &&
+         !lied_about(node(other).boot);
 }
 
 bool ClusterModel::is_lone_start(const TraceEvent& start) const {
@@ -229,6 +233,7 @@ void ClusterModel::on(Duration now, const TraceEvent& event) {
       node = booted(std::move(node), event.boot, now);
       return;
     case TraceKind::power_off:
+      std::erase_if(lone_copies_, [&](const Place& copy) { return copy.second == event.node; });
       node.on = node.daemon = node.paused = false;
       node.joined.clear();
       node.greeted.clear();
@@ -246,6 +251,7 @@ void ClusterModel::on(Duration now, const TraceEvent& event) {
       return;
     case TraceKind::truth_down:
       up_.erase({std::string{event.get("resource")}, event.node});
+      lone_copies_.erase({std::string{event.get("resource")}, event.node});
       return;
     case TraceKind::commit_durable:
       on_durable(now, node.disk, event);
@@ -318,6 +324,7 @@ void ClusterModel::on_join(NodeModel& node, const TraceEvent& event) {
   const std::string boot{event.get("member_boot")};
   const std::string_view step = event.get("step");
   if (step == "hello") node.greeted[member] = boot;
+  if (step == "snapshot" && node.greeted.contains(3 - event.node)) node.followed = node.greeted.at(3 - event.node);
   if (step == "parted") {  // corosync still has it in the view
     node.joined.erase(member);
     node.greeted.erase(member);

@@ -89,10 +89,11 @@ struct NodeModel {
   std::map<std::string, std::set<std::string>> evidence;
   std::set<std::string> assumed;            ///< those of them that only stonith-enabled=false is the reason for
   std::map<NodeNumber, std::string> noted;  ///< member -> boot whose hello it has written down last
-  bool has_met_peer = false;                ///< it has completed a join with the other node in this boot
-  bool lost_peer = false;                   ///< and corosync has lost that machine since the last join
-  bool daemon_met_peer = false;             ///< as `has_met_peer`, of the present duetd
-  bool sees_machine = false;                ///< corosync has the other one
+  std::string followed;          ///< the peer's boot whose snapshot it has taken last, even if that join was cut short
+  bool has_met_peer = false;     ///< it has completed a join with the other node in this boot
+  bool lost_peer = false;        ///< and corosync has lost that machine since the last join
+  bool daemon_met_peer = false;  ///< as `has_met_peer`, of the present duetd
+  bool sees_machine = false;     ///< corosync has the other one
   bool waits_for_all = false;
   DiskModel disk;
 
@@ -129,7 +130,7 @@ class ClusterModel {
   [[nodiscard]] bool is_promoted_once(const std::string& resource) const { return promoted_once_.contains(resource); }
   /// The addresses of the resource's service, if that is stateless by the node's committed configuration; else null.
   [[nodiscard]] const std::vector<std::string>* stateless_addresses(NodeNumber id, const std::string& resource) const;
-  /// The node is alone, and has no evidence against a boot of the other one that it has recorded.
+  /// The node is alone, and has no evidence against a boot of the other one that it has recorded or followed.
   [[nodiscard]] bool is_beside_unfenced(NodeNumber id) const;
   /// It has quorum, and has seen corosync lose the peer with which it had joined.
   [[nodiscard]] bool has_witnessed_loss(NodeNumber id) const;
@@ -168,6 +169,7 @@ class ClusterModel {
   std::map<std::pair<std::string, std::string>, std::vector<std::string>> stateless_;
   std::set<std::pair<std::string, std::string>> stateless_clones_;  ///< with the hash, too
   std::set<std::string> taken_over_;
+  std::set<Place> lone_copies_;  ///< from the beginning of a start on a node that has not met its peer
   Duration now_{0};
 };
 

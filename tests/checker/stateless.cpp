@@ -100,8 +100,11 @@ class UnansweredStart final : public Checker {
     const auto has_run_here = [&, at = node](const Place& one) {
       return one.second == at && model_.stateless_addresses(at, one.first) != nullptr;
     };
+    const bool starts_alone = model_.is_beside_unfenced(node) || (is_lone && model_.node(node).waits_for_all);
     const bool is_first =
-        lacks_evidence && !model_.node(node).has_met_peer && std::ranges::none_of(touched_, has_run_here);
+        starts_alone && !model_.node(node).has_met_peer && std::ranges::none_of(touched_, has_run_here);
+    if (is_first && now - model_.node(node).daemon_changed < least_detection)
+      return violated(now, formatted("n{} starts {} alone, before its peer could have joined", node, resource));
     for (const std::string& address : *addresses) {
       // A node that believes it has the address asks nobody, but it does ask before it starts that address.
       if (address != resource && (held_.contains({address, node}) || model_.is_up(address, node))) continue;

@@ -108,6 +108,7 @@ TEST_CASE("S26: a lone start needs its silence also beside a boot that it has no
   7 n1/c proc_start process=duetd
   7 n2/d boot
   8 n2/d truth_up resource=ip
+  8 n1/c view corosync=1 quorate=no waits_for_all=yes
   8 n1/c view members=1 ring=4
   )" + silent_from +
            R"( n1/c decision rule=address_heard resource=ip what=silent
@@ -142,6 +143,28 @@ TEST_CASE("S26: old evidence needs a silence too once the peer has started alone
   };
   check_limit("S1a", trace("@", "silent"), "start", "probe");
   check_limit("S26", trace("start", "@"), "silent", "answered");
+}
+
+TEST_CASE("S26: a lone start waits for the peer also without an address to ask for", "[checker][S26]") {
+  check_limit("S26", stateless_pair("web>;") + R"(7 n1/c boot
+  7 n1/c proc_start process=duetd
+  7 n1/c view corosync=1 quorate=no waits_for_all=yes
+  7 n1/c view members=1 ring=4
+  @ n1/c op_begin resource=web action=start op=3.1.1 mode=inplace
+)",
+              "8", "7.9");
+}
+
+TEST_CASE("S26: a peer whose snapshot the node has taken can be lost", "[checker][S26]") {
+  check_limit("S1a",
+              stateless_pair() + R"(7 n2/d boot
+  7 n2/d truth_up resource=ip
+  8 n1/a join member=2 member_boot=d step=hello
+  8 n1/a evidence evidence_kind=E4 id=E4-1 target=2 target_boot=b
+  8 n1/a join member=1 member_boot=a step=@
+)" + loses_peer + hears_silence +
+                  takes_address + "13 n1/a truth_up resource=ip\n",
+              "snapshot", "other");
 }
 
 TEST_CASE("S26: only the surplus address may stop before what follows it", "[checker][S26]") {

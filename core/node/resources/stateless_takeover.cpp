@@ -96,8 +96,9 @@ StatelessTakeover::Peer StatelessTakeover::where_is(NodeId peer) {
   }
   absent_since_ = absent_since_.value_or(now());
   if (!node.in_ledger || is_proven) {
-    // Evidence from an earlier duetd can be of any age.
-    return !peer_.last_heard(peer) || has_waited(view_.transport().gives_up_after) ? Peer::long_down : Peer::down;
+    // Evidence from an earlier duetd can be of any age, and a boot that has never joined may have started alone.
+    const bool is_new = is_proven && peer_.last_heard(peer) && !has_waited(view_.transport().gives_up_after);
+    return is_new ? Peer::down : Peer::long_down;
   }
   if (node.evidence) return Peer::assumed;
   if (!view_.in_group(self()) || !view_.knows_machines()) return Peer::doubtful;
@@ -162,7 +163,8 @@ Hearing StatelessTakeover::hearing_of(const UnfencedService& service, NodeId pee
   const bool ignores_peer =
       !view_.sees(peer) && life_.is_silent(peer) && (!can_fencing_come(peer) || mutant::active("ST5"));
   const bool is_first = peer_is_ == Peer::unseen && !has_begun(service.members) && !mutant::active("ST2");
-  Hearing hearing = Hearing::silent;
+  // Even if no address is asked for, a peer that is there gets the time to join.
+  Hearing hearing = is_first && !has_waited(view_.transport().gives_up_after) ? Hearing::asking : Hearing::silent;
   bool is_out_of_reach = false;
   for (const ObjectId& id : service.addresses) {
     if (runs_here(id)) continue;

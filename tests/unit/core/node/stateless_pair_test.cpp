@@ -67,6 +67,15 @@ TEST_CASE_METHOD(StatelessPair, "lone start: only a stateless service starts, af
   CHECK(says(Code::resource_unfenced, "has started alone with the configuration that it last stored"));
 }
 
+TEST_CASE_METHOD(StatelessPair, "lone start: it waits as long if no address is asked for", "[node][S26]") {
+  change({UpdateResource{"ip", {{"duplicate_check", "false"}}, {}, {}}});
+  boot_alone(other);
+  pass(1s);
+  CHECK(changes(other).empty());
+  pass(3s);
+  CHECK(changes(other) == Calls{"start ip", "start proxy"});
+}
+
 TEST_CASE_METHOD(StatelessBesideClone, "lone start: the clone of the service starts too", "[node][S26]") {
   boot_alone(other);
   pass(5s);
