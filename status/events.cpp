@@ -120,7 +120,8 @@ std::string event_json_line(const ClusterEvent& event, const ClusterConfig& conf
 }
 
 std::string events_json(const std::vector<ClusterEvent>& chosen, const std::vector<Incident>& incidents,
-                        const std::vector<ClusterEvent>& all, const ClusterView& view) {
+                        const std::vector<ClusterEvent>& all, const ClusterView& view,
+                        const std::vector<ClusterEvent>& of_peer) {
   Json json{{"schema", "duet.events/1"}, {"from", view.node_name}};
   const std::vector<Incident> known = incidents_in(all, view);
   const Incident* last = last_failover(known);
@@ -137,6 +138,8 @@ std::string events_json(const std::vector<ClusterEvent>& chosen, const std::vect
   json["moves"] = moves_json(moves_in(chosen));
   json["events"] = Json::array();
   for (const ClusterEvent& event : chosen) json["events"].push_back(event_json(event, view.effective));
+  json["peer_events"] = Json::array();
+  for (const ClusterEvent& event : of_peer) json["peer_events"].push_back(event_json(event, view.effective));
   return json_text(json, 2);
 }
 

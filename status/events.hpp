@@ -27,7 +27,8 @@ inline constexpr std::array event_kinds{EventKind::node, EventKind::quorum, Even
 
 /// Schema duet.events/1. The last failover and the steps of the `incidents` are looked for in `all`.
 [[nodiscard]] std::string events_json(const std::vector<ClusterEvent>& chosen, const std::vector<Incident>& incidents,
-                                      const std::vector<ClusterEvent>& all, const ClusterView& view);
+                                      const std::vector<ClusterEvent>& all, const ClusterView& view,
+                                      const std::vector<ClusterEvent>& of_peer = {});
 /// One event as it stands in there, in one line.
 [[nodiscard]] std::string event_json_line(const ClusterEvent& event, const ClusterConfig& config);
 

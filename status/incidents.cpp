@@ -7,6 +7,7 @@
 #include <functional>
 #include <iterator>
 #include <map>
+#include <ranges>
 #include <set>
 #include <tuple>
 
@@ -43,33 +44,51 @@ std::vector<OutageRecord> valid_records(const std::vector<ClusterEvent>& events,
   std::vector<OutageRecord> records;
   for (const ClusterEvent& event : events) {
     if (event.facts && event.facts->move) add_stored_move(records, *event.facts->move);
-    if (!event.facts || !event.facts->outage) continue;
-    records.push_back(*event.facts->outage);
-    if (records.back().state == OutageState::down) records.back().state = OutageState::unknown;
+    if (event.facts && event.facts->outage) records.push_back(*event.facts->outage);
   }
+  const std::size_t stored = records.size();
   records.append_range(view.outages);
-  std::ranges::stable_sort(records, {}, [](const OutageRecord& one) {
-    return std::tuple{one.state == OutageState::unknown, one.state == OutageState::down, one.down_ms, -one.lasted_ms};
+  std::vector<OutageRecord> last_words;
+  for (const auto& [index, record] : std::views::enumerate(records)) {
+    const auto replaces_it = [&](const OutageRecord& one) { return one.replaces(record); };
+    if (record.is_withdrawn || std::ranges::any_of(records, replaces_it)) continue;
+    last_words.push_back(record);
+    if (std::cmp_less(index, stored) && record.state == OutageState::down)
+      last_words.back().state = OutageState::unknown;
+  }
+  // The order of the events must not count, because it differs between the nodes.
+  std::ranges::stable_sort(last_words, {}, [](const OutageRecord& one) {
+    return std::tuple{one.state == OutageState::unknown,
+                      one.state == OutageState::down,
+                      one.down_ms,
+                      -one.lasted_ms,
+                      one.author,
+                      one.sequence};
   });
   std::vector<OutageRecord> valid;
-  for (OutageRecord& record : records) {
-    if (std::ranges::none_of(valid, [&](const OutageRecord& one) { return one.overlaps(record); }))
-      valid.push_back(std::move(record));
+  for (OutageRecord& record : last_words) {
+    const auto hides_it = [&](const OutageRecord& one) {
+      // While one node is out of contact, the other one may see a real outage.
+      const bool are_two =
+          record.state == OutageState::served && one.was_out_of_contact() != record.was_out_of_contact();
+      return one.overlaps(record) && !are_two;
+    };
+    if (std::ranges::none_of(valid, hides_it)) valid.push_back(std::move(record));
   }
   return valid;
 }
 
-/// In a split that heals, each node has recorded the other one as lost. The account that has services counts, or else
-/// that of this node.
-void merge_splits(std::vector<Incident>& incidents, const ClusterView& view) {
+/// In a split that heals, each node has recorded the other one as lost. The account that has services counts.
+void merge_splits(std::vector<Incident>& incidents) {
   const auto is_split = [](const Incident& one) { return one.loss && one.loss->end == NodeLoss::End::returned; };
-  const auto rank = [&](const Incident& one) { return std::pair{!one.outages.empty(), one.author == view.self}; };
+  const auto rank = [](const Incident& one) { return std::pair{!one.outages.empty(), one.author}; };
   for (auto one = incidents.begin(); one != incidents.end(); ++one) {
     const auto mirror = std::find_if(one + 1, incidents.end(), [&](const Incident& other) {
       return is_split(*one) && is_split(other) && other.loss->node != one->loss->node && one->began_ms < other.ended_ms;
     });
     if (mirror == incidents.end()) continue;
     if (rank(*mirror) > rank(*one)) std::iter_swap(one, mirror);
+    if (one->outages.empty()) one->also_lost = mirror->loss->node;
     std::ranges::move(mirror->outages, std::back_inserter(one->outages));
     one->ended_ms = std::max(one->ended_ms, mirror->ended_ms);
     incidents.erase(mirror);
@@ -109,8 +128,13 @@ std::vector<Incident> incidents_in(const std::vector<ClusterEvent>& events, cons
   for (auto& [key, incident] : found) {
     if (!incident.outages.empty() || incident.loss) incidents.push_back(std::move(incident));
   }
-  merge_splits(incidents, view);
-  for (Incident& incident : incidents) std::ranges::stable_sort(incident.outages, {}, &OutageRecord::service);
+  merge_splits(incidents);
+  for (Incident& incident : incidents) {
+    std::ranges::stable_sort(incident.outages, {}, &OutageRecord::service);
+    // A takeover that the node has given up at the join was no failover.
+    if (!incident.outages.empty() && std::ranges::all_of(incident.outages, &OutageRecord::was_out_of_contact))
+      incident.loss->taken_over = false;
+  }
   return incidents;
 }
 
@@ -123,14 +147,19 @@ std::vector<ClusterEvent> steps_of(const Incident& incident, const std::vector<C
                                    const ClusterView& view) {
   // A node that has returned was up all along, and may have tried to fence the other one.
   if (incident.has_lost(view.node_name) && incident.loss->end != NodeLoss::End::returned) return {};
+  return steps_among(incident, events, view.effective, view.self);
+}
+
+std::vector<ClusterEvent> steps_among(const Incident& incident, const std::vector<ClusterEvent>& events,
+                                      const ClusterConfig& config, NodeId teller) {
   constexpr std::int64_t cause_counts_ms = 60'000;
   constexpr std::int64_t slack_ms = 20;  // the other node may have made the record, and has seen each step earlier
-  const std::int64_t slack = incident.author == view.self ? 2 : slack_ms;
+  const std::int64_t slack = incident.author == teller ? 2 : slack_ms;
   const auto belongs = [&](const ClusterEvent& event) {
     if (event.unix_ms < incident.began_ms - slack || event.unix_ms > incident.ended_ms + slack) return false;
     if (event.facts && (event.facts->move || event.facts->outage)) return false;
     if (event.kind != EventKind::resource) return incident.loss.has_value() && event.kind != EventKind::quorum;
-    return std::ranges::contains(incident.outages, outermost(view.effective, event.subject), &OutageRecord::service);
+    return std::ranges::contains(incident.outages, outermost(config, event.subject), &OutageRecord::service);
   };
   std::set<std::uint64_t> numbers;
   for (auto event = events.rbegin(); event != events.rend(); ++event) {

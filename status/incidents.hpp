@@ -20,6 +20,7 @@ struct Incident {
   std::optional<NodeLoss> loss;
   NodeId author;
   std::vector<OutageRecord> outages;  ///< one for each service, by name
+  std::string also_lost = {};         ///< of a split without services, in which each node has missed the other one
 
   /// A node was lost or fenced, and has not simply returned.
   [[nodiscard]] bool is_failover() const;
@@ -41,7 +42,19 @@ struct Incident {
 /// What this node has seen of the incident, ascending. A node that was lost in it has seen nothing reliable.
 [[nodiscard]] std::vector<ClusterEvent> steps_of(const Incident& incident, const std::vector<ClusterEvent>& events,
                                                  const ClusterView& view);
+/// Likewise among the events of `teller`, even if that node was lost.
+[[nodiscard]] std::vector<ClusterEvent> steps_among(const Incident& incident, const std::vector<ClusterEvent>& events,
+                                                    const ClusterConfig& config, NodeId teller);
 
+/// The events of one node, or why they could not be had.
+struct NodeEvents {
+  NodeId node;
+  std::vector<ClusterEvent> events = {};
+  std::string problem = {};
+};
+/// The whole incident with the steps of each node, for a ticket.
+[[nodiscard]] std::string incident_account(const Incident& incident, const std::vector<NodeEvents>& tellers,
+                                           const ClusterView& view);
 /// "server1 was fenced after 3.395s (unreachable); hagroup started on server4 after 3.500s"
 [[nodiscard]] std::string incident_sentence(const Incident& incident, const ClusterConfig& config);
 /// The incident step by step, and what else a reader of `duet events` must not miss. `incidents` is not empty.

@@ -26,7 +26,8 @@ std::vector<NodeId> active_nodes(const ClusterView& view, const ObjectId& primit
 }
 
 std::string record_lines(const MoveRecord& move) {
-  const std::string away = move.away_ms ? seconds_text(*move.away_ms) : "not known";
+  const std::string away =
+      move.away_ms ? (move.is_upper_bound ? "up to " : "") + seconds_text(*move.away_ms) : "not known";
   return formatted("  When:   {}\n  Where:  from {} to {}\n  Cause:  {}: {}\n  Away:   {}\n", iso_time(move.unix_ms),
                    move.from, move.to, to_string(move.reason.cause), escape_line(move.reason.text),
                    move.started ? away : "its start on " + move.to + " failed");
@@ -42,7 +43,13 @@ std::optional<MoveRecord> move_in(const ClusterEvent& event) {
 std::vector<MoveRecord> moves_in(const std::vector<ClusterEvent>& events) {
   std::vector<MoveRecord> moves;
   for (const ClusterEvent& event : events) {
-    if (auto move = move_in(event)) moves.push_back(std::move(*move));
+    auto move = move_in(event);
+    // A takeover is taken back if the node gives it up at the join.
+    const auto takes_it_back = [&](const ClusterEvent& other) {
+      return other.facts && other.facts->outage && other.facts->outage->replaces(*event.facts->outage);
+    };
+    if (move && !(move->started && event.facts->outage && std::ranges::any_of(events, takes_it_back)))
+      moves.push_back(std::move(*move));
   }
   std::ranges::sort(moves, {}, [](const MoveRecord& move) {
     return std::tuple{move.sequence, move.unix_ms, move.node};

@@ -96,6 +96,7 @@ constexpr std::array known_options{
     OptionInfo{"stateless", "", 0, Arity::none, if_listed, "",
                "need no fencing: the service starts once nobody answers for its address"},
     OptionInfo{"last-move", "", 0, Arity::none, if_listed, "", "explain the resource's last move"},
+    OptionInfo{"incident", "", 0, Arity::required, if_listed, "N|TIME", "show one incident whole; 1 is the newest"},
     OptionInfo{"incidents", "", 0, Arity::none, if_listed, "", "list the incidents with their outages, newest first"},
     OptionInfo{"count", "", 'n', Arity::required, if_listed, "N", "number of entries to show"},
     OptionInfo{"token", "", 0, Arity::required, if_listed, "CODE",

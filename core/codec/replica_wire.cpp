@@ -127,6 +127,7 @@ DUET_MESSAGE(Order) {
   DUET_FIELD(why, as::Text{});
   DUET_FIELD(step);
   DUET_FIELD(move);
+  DUET_FIELD(cause);
 }
 
 DUET_MESSAGE(OpResult) {

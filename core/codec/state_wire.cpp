@@ -345,9 +345,19 @@ DUET_MESSAGE(ClusterState) {
   DUET_FIELD(attributes);
 }
 
+DUET_MESSAGE(CauseFact) {
+  DUET_FIELD(kind, as::Choice{duet::CauseFact::Kind::just_before});
+  DUET_FIELD(resource, as::or_empty(as::id));
+  DUET_FIELD(node, as::or_empty(as::name));
+  DUET_FIELD(words, as::Text{duet::MoveReason::text_length});
+  DUET_FIELD(quotation, as::Text{duet::MoveReason::text_length});
+  DUET_FIELD(quotation_at);
+}
+
 DUET_MESSAGE(MoveReason) {
   DUET_FIELD(cause, as::Choice{MoveCause::command});
   DUET_FIELD(text, as::Text{duet::MoveReason::text_length});
+  DUET_FIELD(facts, as::List{duet::MoveReason::facts_max});
 }
 
 DUET_MESSAGE(MoveRecord) {
@@ -360,6 +370,7 @@ DUET_MESSAGE(MoveRecord) {
   DUET_FIELD(unix_ms, as::WallTime{});
   DUET_FIELD(away_ms, as::Milliseconds{});
   DUET_FIELD(started);
+  DUET_FIELD(is_upper_bound);
 }
 
 DUET_MESSAGE(NodeLoss) {
@@ -370,6 +381,7 @@ DUET_MESSAGE(NodeLoss) {
   DUET_FIELD(noticed_ms, as::Milliseconds{});
   DUET_FIELD(ended_ms, as::Milliseconds{});
   DUET_FIELD(taken_over);
+  DUET_FIELD(failed_fencings);
 }
 
 DUET_MESSAGE(OutageRecord) {
@@ -387,6 +399,12 @@ DUET_MESSAGE(OutageRecord) {
   DUET_FIELD(began_unseen);
   DUET_FIELD(state, as::Choice{duet::OutageRecord::State::unknown});
   DUET_FIELD(sequence);
+  DUET_FIELD(failed_starts);
+  DUET_FIELD(waited_ms, as::Milliseconds{});
+  DUET_FIELD(unseen_ms, as::Milliseconds{});
+  DUET_FIELD(earlier_ms, as::Milliseconds{});
+  DUET_FIELD(services);
+  DUET_FIELD(is_withdrawn);
 }
 
 }  // namespace duet::v1

@@ -116,8 +116,9 @@ struct Order {
   Action action{};
   ConfigPosition config;  ///< the configuration that the decision was made from
   std::string why;
-  std::optional<RoleStep> step = {};    ///< of a clone with notifications
-  std::optional<MoveReason> move = {};  ///< for display: the operation is part of a move
+  std::optional<RoleStep> step = {};     ///< of a clone with notifications
+  std::optional<MoveReason> move = {};   ///< for display: the operation is part of a move
+  std::optional<MoveReason> cause = {};  ///< for display: why a service stops, if it does not move
 };
 
 /// Result of an order, or a changed result of a recurring monitor (`id` is then not valid).

@@ -13,6 +13,7 @@ duet_library(model LAYER 1
           state/reference_node.cpp state/script_state.cpp state/state.cpp state/state_check.cpp
           validation/option_review.cpp validation/validate.cpp validation/validate_clones.cpp
           validation/validate_graph.cpp validation/validate_objects.cpp validation/validate_values.cpp
+          reports/move_record.cpp
           reports/finding.cpp reports/outage_record.cpp reports/outcome_text.cpp reports/public_phrases.cpp
           reports/public_text.cpp
   DEPENDS base)

@@ -132,6 +132,8 @@ std::string_view to_string(TraceKind kind) {
       return "expect";
     case TraceKind::digest:
       return "digest";
+    case TraceKind::account:
+      return "account";
     case TraceKind::config:
       return "config";
   }

@@ -53,6 +53,7 @@ enum class TraceKind : std::uint8_t {
   fault,
   expect,
   digest,
+  account,
   config,
 };
 
@@ -113,6 +114,7 @@ class TraceText {
 ///   fault:             fault (name of the fault table), target, step (begin | end), length_ms
 ///   expect:            rule (L1 ..), what (running | stopped | joined | quiet | fenced), resource, nodes, since_ns
 ///   digest:            place (ring and number in it), digest: of the shared state there, while joined
+///   account:           only of the simulator; tests/checker/account.cpp has the keys
 ///   proc_start, _exit: process (duetd, corosync, duet-execd)
 ///   config:            what S4, S11 and S14 are checked against, as compact text: groups ("a,b;c"), orders ("a>b;"),
 ///                      together ("dependent>base;", score INFINITY), apart (the same, -INFINITY), banned

@@ -113,9 +113,8 @@ void make_public(const PublicText& filter, ClusterState& state) {
 }
 
 void make_public(const PublicText& filter, OutageRecord& outage) {
-  make_public(filter, outage.cause.text);
-  if (outage.move) make_public(filter, outage.move->text);
-  if (outage.loss) make_public(filter, outage.loss->reason);
+  outage = retold(std::move(outage), {[&](std::string_view text) { return filter.sentence(text, hidden_from_readers); },
+                                      [&](std::string_view typed) { return filter.command(typed); }});
 }
 
 std::string detail_for_readers(const PublicText& filter, const EventFacts& facts) {

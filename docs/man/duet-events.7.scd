@@ -14,6 +14,7 @@ options any part of the history.
 
 ```
 duet events --kind=fencing --since=24h
+duet events --incident=2
 duet events -f --output-format=json
 ```
 
@@ -38,9 +39,16 @@ of alerts all show that record.
 *-n*, *--since*, *--until*, *--resource* and *--node* choose among the incidents. The JSON has them in *incidents*,
 newest first.
 
+*--incident*=_N_ prints one incident whole, as text for a ticket: its cause, its outages, what delayed the recovery,
+and the steps as each node has seen them. 1 is the newest. In place of _N_, a time names the incident that began or
+lasted then. The other node's steps come through *duet-admind*; if they cannot be had, the text says why.
+
+An incident keeps how it began, however it ends. It also tells what has delayed the recovery: failed fencings, failed
+starts, and a wait of 5 s or more that an administrator's command has ended.
+
 A service is a group, a clone or a single resource. It _serves_ when all its enabled members run, its promoted role
-is filled, and its checks have passed. A clone without roles serves while one instance does. A resource that is
-colocated with such a clone also needs the instance on its own node. An incident is _restored_ when each of its
+is filled, and its checks have passed. A clone without roles serves while one instance does. A resource with a
+mandatory colocation with such a clone also needs the instance on its own node. An incident is _restored_ when each of its
 services has served again.
 
 When an outage begins depends on why the service goes down:
@@ -54,6 +62,9 @@ Its node is fenced while it still answers
 Its check fails
 	Its outage begins: *check-failures* times *check-interval* before the verdict.
 
+It hangs
+	Its outage begins: 8 s before *duet-execd* reports that it accepts no clients.
+
 Its address loses the carrier
 	Its outage begins: At that loss, up to 3 s before the monitor fails.
 
@@ -66,16 +77,19 @@ Duet stops or demotes it
 It is found stopped, as after a maintenance or a power cut of both nodes
 	Its outage begins: At an unknown time. The length counts from that finding, and says "at least".
 
-- A first start is no outage, and neither is the time for which a service is disabled. A live migration has an
-  outage of 0 s.
+- A first start is no outage. Neither is a disable, also for the services that need the disabled one, nor a delete or
+  a stop of the cluster on both nodes. A planned move and a restart are. A live migration has an outage of 0 s.
 - Duet does not notice a stall that is shorter than the detection time.
+- A record says what its node could not see. *unseen\_ms* in the JSON is the time for which a node was out of sight,
+  and may have served, as from a loss until the fencing. Above 10 s, the text says "away for up to".
 - A lost node may return without a reboot. Its services are then reported as _out of contact_: Duet cannot tell
-  whether clients reached them. If it had none, each node names the other one as lost.
+  whether clients reached them. That also replaces the record of a stateless takeover, if the node that took over
+  gives its copy up at the join.
 - An outage is stored when it ends. It is also stored earlier: when its node has been fenced, when a start fails,
   when the last node leaves, and after 10 s, unless its fencing is due. If every *duetd* that knows of it crashes
   before that, its beginning is lost.
-- The steps of a failover are on the node that took over. The fenced node's own events can mislead: after a pulled
-  cable, they show the _other_ node as lost.
+- The fenced node's own steps can mislead: after a pulled cable, they show its peer as lost.
+- A reader gets all of Duet's own words in a cause, and of an agent's message or a command only what is safe.
 
 # MOVES
 
@@ -168,8 +182,8 @@ resource
 	clone.
 
 resource, node
-	Action: *outage*. Results: The record of an outage that is no move, or of a loss that affected no service: *ok*,
-	*failed* (it is still down) or *lost* (no *duetd* saw its end).
+	Action: *outage*. Results: The record of an outage that is no move, or of the loss of a node that ran no service: *ok*,
+	*failed* (it is still down), *lost* (no *duetd* saw its end) or *cancelled* (it takes an earlier record back).
 
 resource
 	Action: *disable*. Results: *ok*: Duet has removed the link in *detail*, which would have started the unit at boot.
@@ -239,7 +253,7 @@ Operations that follow directly from a fencing
 Nodes, quorum and configuration
 	Share: 150.
 
-Outages in which a node was lost or fenced; a failover has two events for each service
+Outages in which a node was lost or fenced
 	Share: 100.
 
 Other outages
@@ -247,6 +261,9 @@ Other outages
 
 All other events of resources
 	Share: 200.
+
+An outage has one event, because its last record replaces the earlier ones. If an incident has affected more services
+than a node has records of, it says how many are missing.
 
 Events are appended to a file outside the loop of *duetd*, so a full or slow disk delays no decision. They survive a
 restart and a reboot; a power cut can lose those of the last 5 s. While the file cannot be written, *duetd* logs

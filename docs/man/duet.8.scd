@@ -244,6 +244,9 @@ A command refuses an option that it cannot honour; its *--help* lists those that
 	_T_ is a time today (15:04, 15:04:46), a date (2026-11-22), a date and time, an age (10min), or a timestamp as *duet
 	events* prints it.
 
+*--incident*=_N_
+	For *events*: print one incident whole. 1 is the newest; a time names the one that began or lasted then.
+
 *--kind*=_K_
 	For *events*: node, quorum, fencing, resource or configuration.
 

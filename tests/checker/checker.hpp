@@ -36,6 +36,8 @@ class Checker {
   virtual void on(Duration now, const TraceEvent& event) = 0;
   /// Most events are the digests of ticks. They are for who compares them, and a clock for who has a deadline.
   [[nodiscard]] virtual bool wants_digests() const { return false; }
+  /// What the nodes tell people is no activity of the cluster.
+  [[nodiscard]] virtual bool wants_accounts() const { return false; }
 
   /// Runs that end early, without a liveness phase, may have nothing for it to judge.
   [[nodiscard]] virtual bool needs_whole_runs() const { return id_.starts_with('L'); }

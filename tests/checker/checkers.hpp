@@ -16,6 +16,8 @@ using Checkers = std::vector<std::unique_ptr<Checker>>;
 void add_activity_checkers(Checkers& all, const ClusterModel& model);
 /// S26: starts of stateless services without evidence.
 void add_stateless_checker(Checkers& all, const ClusterModel& model);
+/// S27: the records of incidents are true.
+void add_account_checker(Checkers& all, const ClusterModel& model);
 /// S3a, S3b, S3c, S3d: the configuration never goes back.
 void add_commit_checkers(Checkers& all, const ClusterModel& model);
 /// L2: no fence loop.

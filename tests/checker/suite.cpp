@@ -25,6 +25,7 @@ Checkers make_checkers(const ClusterModel& model) {
   add_liveness_checkers(all, model);
   add_key_checker(all);
   add_cause_checker(all);
+  add_account_checker(all, model);
   return all;
 }
 
@@ -38,6 +39,7 @@ Suite::Suite() : checkers_{make_checkers(model_)} {
 void Suite::on(Duration now, const TraceEvent& event) {
   model_.on(now, event);
   for (Checker* checker : event.kind == TraceKind::digest ? of_digests_ : of_events_) {
+    if (event.kind == TraceKind::account && !checker->wants_accounts()) continue;
     checker->on(now, event);
     if (!first_ && !checker->violations().empty()) first_ = checker->violations().front();
   }

@@ -1,12 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
 # tests/sim: the deterministic simulator.
 duet_library(sim LAYER 11
-  SOURCES versions.cpp
+  SOURCES versions.cpp account.cpp
           admin.cpp by_hand.cpp changes.cpp corosync.cpp course.cpp coverage.cpp disk.cpp driver.cpp enumerate.cpp
           exec.cpp expectations.cpp experiments.cpp farm.cpp faults.cpp fence.cpp keys.cpp node.cpp notices.cpp plan.cpp
           recorder.cpp requests.cpp run.cpp scenario.cpp scheduler.cpp shortages.cpp story.cpp unreadable.cpp words.cpp
           world.cpp fingerprint.cpp fitness.cpp host_holds.cpp quorum.cpp sbd.cpp dlm.cpp
-  DEPENDS checker plancheck node policy fencehost setup codec message model trace xvm base)
+  DEPENDS checker plancheck status node policy fencehost setup codec message model trace xvm base)
 
 # In batches only where the core is: in `dev` one file is changed at a time.
 set_property(TARGET duet_sim PROPERTY UNITY_BUILD "$CACHE{CMAKE_UNITY_BUILD}")

@@ -21,6 +21,11 @@ constexpr Duration window = 500ms;       // corosync's flow control: so much is 
 /// clock, so their size would give two runs that must be equal two different networks (S13).
 std::size_t counted_size(StreamMessage message) {
   if (Tick* tick = std::get_if<Tick>(&message.body)) tick->outages.clear();
+  if (Order* order = std::get_if<Order>(&message.body)) {
+    // The wording of a cause must not shift the races that the corpus has caught.
+    order->cause.reset();
+    if (order->move) order->move->facts.clear();
+  }
   return encode(message).size();
 }
 }  // namespace

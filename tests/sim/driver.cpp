@@ -3,6 +3,7 @@
 #include "tests/sim/driver.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "core/base/format.hpp"
@@ -12,6 +13,7 @@
 #include "core/codec/ledger_codec.hpp"
 #include "core/codec/stream_codec.hpp"
 #include "tests/plancheck/check_plan.hpp"
+#include "tests/sim/account.hpp"
 #include "tests/sim/fitness.hpp"
 #include "tests/sim/unreadable.hpp"
 #include "tests/sim/versions.hpp"
@@ -77,7 +79,8 @@ void Driver::start() {
   emit(std::move(begins));
   const StoreImage& image = node_.disk.image();
   emit(store_trace_.loaded(image));
-  core_ = std::make_unique<NodeCore>(identity_of(node_.id(), node_.minor, node_.world().naming), image);
+  core_ = std::make_unique<NodeCore>(identity_of(node_.id(), node_.minor, node_.world().naming), image,
+                                     node_.event_file | std::views::values | std::ranges::to<std::vector>());
   handover_ = decode_handover(node_.handover);
   if (handover_) core_->inherit(*handover_);
   if (!handover_) node_.handover.clear();
@@ -212,6 +215,7 @@ void Driver::feed(const Event& event) {
   std::vector<Command> commands = core_->step(node_.clock(), wall, event);
   core_->check();
   store_handover();
+  store_events();
   check_known_to(node_.minor, *core_);
   if (auto& fingerprint = node_.world().recorder.fingerprint()) {
     fingerprint->add_step(*core_, commands, node_.clock(), wall, fingerprinted_);
@@ -229,6 +233,15 @@ void Driver::feed(const Event& event) {
   if (auto digest = digest_event(event, *core_)) emit(std::move(*digest));
   if (steps_ % use_traced_every == 0) trace_use(false);
   arm_timer();
+}
+
+void Driver::store_events() {
+  auto& file = node_.event_file;
+  for (ClusterEvent& event : core_->events(file.empty() ? 0 : file.back().second.number)) {
+    if (event.facts->outage && event.facts->outage->author == node_.id())
+      trace_outage(node_.world(), node_.id(), *event.facts->outage);
+    file.emplace_back(node_.world().scheduler.now(), std::move(event));
+  }
 }
 
 /// The releases below the floor keep no handover.
@@ -446,6 +459,7 @@ void Driver::trace_config() {
     if (entry.position != image.committed || entry.hash == node_.world().traced_config) continue;
     node_.world().traced_config = entry.hash;
     emit(config_event(entry));
+    trace_services(node_.world(), entry.config);
   }
 }
 

@@ -70,6 +70,7 @@ class Driver final : public CorosyncClient, public ExecClient, public std::enabl
   void make_durable(const Persist& command);
   void flush();
   void store_handover();
+  void store_events();
   void arm_timer();
   void connect_corosync();
   void connect_exec();

@@ -15,6 +15,7 @@ namespace duet::sim {
 namespace {
 
 constexpr Duration restart_pause = 200ms;  ///< RestartSec of the unit
+constexpr Duration events_synced_within = 5s;
 
 }  // namespace
 
@@ -107,6 +108,8 @@ void SimNode::power_off(const std::string& why, TraceText details) {
   start_wanted_ = false;
   frozen_.clear();
   handover.clear();
+  while (!event_file.empty() && event_file.back().first > scheduler_.now() - events_synced_within)
+    event_file.pop_back();
   if (driver_ != nullptr) driver_->die();
   world_.corosync.kill(index_);
   exec_.reset();

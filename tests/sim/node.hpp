@@ -80,7 +80,8 @@ class SimNode final : public Machine {
   [[nodiscard]] Duration world_time(Instant at) const;
 
   StoreReducer disk;
-  Bytes handover;  ///< duetd's file in /run
+  std::vector<std::pair<Duration, ClusterEvent>> event_file;  ///< with the time at which each was appended
+  Bytes handover;                                             ///< duetd's file in /run
   Duration disk_slow_until{0};
   Duration disk_full_until{0};
   Duration run_full_until{0};

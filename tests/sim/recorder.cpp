@@ -17,7 +17,7 @@ bool is_noise(const TraceEvent& event) {
   const TraceKind kind = event.kind;
   const bool monitor = event.get("action") == "monitor" && event.get("rc") != "1";
   return monitor || kind == TraceKind::digest || kind == TraceKind::msg_recv || kind == TraceKind::commit_durable ||
-         kind == TraceKind::config || kind == TraceKind::resource_use;
+         kind == TraceKind::config || kind == TraceKind::account || kind == TraceKind::resource_use;
 }
 
 }  // namespace
@@ -27,7 +27,7 @@ Recorder::Recorder(checker::Suite& suite, LineSink trace, LineSink story)
 
 void Recorder::record(Duration now, TraceEvent event) {
   ++events_;
-  if (hashes_) add_to_hashes(now, event);
+  if (hashes_ && event.kind != TraceKind::account) add_to_hashes(now, event);
   if (event.kind == TraceKind::boot) {
     boot_names_[event.boot] = formatted("n{}.b{}", event.node, ++boots_[event.node]);
   }

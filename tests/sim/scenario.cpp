@@ -9,6 +9,7 @@
 #include "core/model/reports/finding_codes.hpp"
 #include "core/policy/leaving.hpp"
 #include "core/policy/plan.hpp"
+#include "tests/sim/account.hpp"
 #include "tests/sim/requests.hpp"
 
 namespace duet::sim {
@@ -362,6 +363,7 @@ void Scenario::expect_converged(const std::string& rule) {
     if (Driver* duetd = world_.node(i).duetd(); duetd != nullptr) duetd->trace_use(true);
   }
   expect_resources(rule, {NodeId{1}, NodeId{2}});
+  trace_accounts(world_);
 }
 
 void Scenario::expect_quiet(const std::string& rule, Duration since) {

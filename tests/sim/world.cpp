@@ -23,15 +23,16 @@ World::World(const Plan& the_plan, Recorder& the_recorder)
       nodes_{std::make_unique<SimNode>(*this, 0), std::make_unique<SimNode>(*this, 1)} {}
 
 WallTime World::wall(int node) {
-  constexpr std::int64_t beginning = 1'700'000'000'000;
   // As many bytes on the wire as the true time: a narrow link would carry a shorter one sooner.
   constexpr std::int64_t shortest = 1LL << 35;
-  const auto noise = [&] { return WallTime{shortest + static_cast<std::int64_t>(clock_noise_.below(2 * beginning))}; };
+  const auto noise = [&] {
+    return WallTime{shortest + static_cast<std::int64_t>(clock_noise_.below(2 * first_wall_ms))};
+  };
   if (clock_is_noise_) return noise();
   const auto index = static_cast<std::size_t>(node);
   if (scheduler.now() < strobe_until_[index]) return noise();
   const Duration error = clock_error_[index];
-  return WallTime{std::max<std::int64_t>(0, beginning + (scheduler.now() + error) / 1ms)};
+  return WallTime{std::max<std::int64_t>(0, first_wall_ms + (scheduler.now() + error) / 1ms)};
 }
 
 void World::heal() {

@@ -29,6 +29,8 @@ struct Naming {
 
 class World final : public PowerGrid {
  public:
+  static constexpr std::int64_t first_wall_ms = 1'700'000'000'000;  ///< the right civil time at which a run begins
+
   World(const Plan& plan, Recorder& recorder);
 
   [[nodiscard]] SimNode& node(int index) { return *nodes_[static_cast<std::size_t>(index)]; }

@@ -6,6 +6,7 @@
 #include <array>
 #include <limits>
 
+#include "cli/commands/diagnosis/hosts.hpp"
 #include "cli/commands/diagnosis/moment.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/grammar/parse.hpp"
@@ -124,9 +125,53 @@ Outcome<Exit> follow(Shell& shell, const Choice& choice, const std::vector<Clust
   return Exit::ok;
 }
 
+/// `which` counts from the newest incident, or is a time at which it began or lasted.
+Outcome<Incident> find_incident(const std::vector<Incident>& incidents, const std::string& which, std::int64_t now_ms) {
+  const auto missing = [&](const std::string& why) {
+    return failure(to_failure(
+        {Errc::not_found, formatted("no incident {} is on record", cited(which)), why, "duet events --incidents"}));
+  };
+  if (const auto number = whole_number(which)) {
+    if (*number >= 1 && *number <= incidents.size()) return incidents[*number - 1];
+    return missing(formatted("this node has {}, and 1 is the newest", incidents.size()));
+  }
+  const std::int64_t moment = DUET_TRY(to_moment("incident", which, now_ms));
+  auto found = std::ranges::find(incidents, moment, &Incident::began_ms);
+  // The status prints the beginning without its milliseconds.
+  const auto lasts = [&](const Incident& one) { return one.began_ms < moment + 1000 && moment <= one.ended_ms; };
+  if (found == incidents.end()) found = std::ranges::find_if(incidents, lasts);
+  if (found == incidents.end()) return missing("none began or lasted at " + iso_time_ms(moment));
+  return *found;
+}
+
+Outcome<Exit> tell_incident(Shell& shell, const Invocation& call, const std::string& which) {
+  const auto is_given = [&](const char* name) { return call.has(name); };
+  if (std::ranges::any_of(own_options, is_given) || call.has("follow") || call.has("incidents")) {
+    return usage_failure("--incident shows one whole incident, so no other option can choose",
+                         "duet events --incident=1");
+  }
+  const ClusterView& view = *DUET_TRY(shell.view());
+  const auto all = DUET_TRY(shell.events(0));
+  const Incident incident = DUET_TRY(find_incident(incidents_in(all, view), which, view.now_unix_ms));
+  std::vector<NodeEvents> tellers{{view.self, all}};
+  for (const Node& node : view.effective.nodes) {
+    if (node.id != view.self) tellers.push_back(events_of_peer(shell, view, node.id));
+  }
+  if (shell.format != Format::json) {
+    shell.out(incident_account(incident, tellers, view));
+    return Exit::ok;
+  }
+  const auto steps = [&](const NodeEvents& one) { return steps_among(incident, one.events, view.effective, one.node); };
+  const NodeEvents peer = tellers.size() > 1 ? tellers.back() : NodeEvents{};
+  if (!peer.problem.empty()) shell.remark("the steps of the other node are missing: " + peer.problem);
+  shell.out(events_json(steps(tellers.front()), {incident}, all, view, steps(peer)));
+  return Exit::ok;
+}
+
 }  // namespace
 
 Outcome<Exit> events(Shell& shell, const Invocation& call) {
+  if (const auto which = call.value("incident")) return tell_incident(shell, call, *which);
   const bool lists_incidents = call.has("incidents");
   if (lists_incidents && (call.has("follow") || call.has("kind"))) {
     return usage_failure("--incidents cannot be combined with -f or --kind, which choose single events",

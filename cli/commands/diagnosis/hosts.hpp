@@ -7,8 +7,12 @@
 #include "cli/grammar/parse.hpp"
 #include "cli/shell/shell.hpp"
 #include "core/doctor/hosts.hpp"
+#include "status/incidents.hpp"
 
 namespace duet::cli {
+
+/// Asks through duet-admind.
+[[nodiscard]] NodeEvents events_of_peer(Shell& shell, const ClusterView& view, NodeId node);
 
 /// The fence agents of `config` that are installed on this machine.
 [[nodiscard]] FenceAgents installed_fence_agents(Shell& shell, const ClusterConfig& config);

@@ -123,11 +123,14 @@ constexpr std::array status_table{
             .max_args = 2,
             .run = why_not},
     Command{.words = "events",
-            .synopsis = "[-f | --incidents] [-n N] [--since=T] [--until=T] [--resource=ID] [--node=NODE] [--kind=K]",
+            .synopsis =
+                "[-f | --incidents | --incident=N] [-n N] [--since=T] [--until=T] [--resource=ID] [--node=NODE] "
+                "[--kind=K]",
             .summary = "Show the last incident step by step, earlier ones, or single events.",
-            .options = "follow incidents count since until resource node kind",
+            .options = "follow incidents incident count since until resource node kind",
             .examples = "events | the last incident: each step and the time to recovery\n"
                         "events --incidents --since 24h | each incident of the last day, with its outages\n"
+                        "events --incident=2 | the last but one, with both nodes' steps, for a ticket\n"
                         "events -n 50 | the last 50 events\n"
                         "events -f | follow new events until interrupted\n"
                         "events --resource hagroup --since 10min | events of one group in the last 10 minutes",

@@ -12,13 +12,16 @@ std::string span_text(std::int64_t ms) {
   return formatted("{}.{:03}s", ms / 1000, ms % 1000);
 }
 
-std::string away_text(std::int64_t ms) {
-  return ", away for " + span_text(ms);
+/// A usual failover is out of sight for some seconds, in which the lost node has hardly served anybody.
+constexpr std::int64_t notable_doubt_ms = 10'000;
+
+std::string away_text(std::int64_t ms, bool is_upper_bound) {
+  return formatted(", away for {}{}", is_upper_bound ? "up to " : "", span_text(ms));
 }
 
 std::string way_text(const MoveRecord& move) {
-  const std::string outcome = !move.started ? ", where its start failed" : move.away_ms ? away_text(*move.away_ms) : "";
-  return formatted("moved from {} to {}{}", move.from, move.to, outcome);
+  const std::string away = move.away_ms ? away_text(*move.away_ms, move.is_upper_bound) : "";
+  return formatted("moved from {} to {}{}", move.from, move.to, move.started ? away : ", where its start failed");
 }
 
 }  // namespace
@@ -34,12 +37,14 @@ std::optional<MoveRecord> move_of(const OutageRecord& outage) {
                   .to = outage.to,
                   .reason = outage.move.value_or(outage.cause),
                   .unix_ms = outage.end_ms(),
-                  .started = served};
+                  .started = served,
+                  .is_upper_bound = outage.unseen_ms > notable_doubt_ms};
   if (served && !outage.began_unseen) move.away_ms = outage.lasted_ms;
   if (outage.from != outage.to) return move;
   if (outage.failed_on.empty() || outage.failed_on == outage.to) return std::nullopt;
   move.from = outage.failed_on;
-  move.reason = {MoveCause::failure, "its start failed on " + outage.failed_on};
+  move.reason = MoveReason::of(MoveCause::failure,
+                               {{.kind = CauseFact::Kind::rule, .words = "its start failed on " + outage.failed_on}});
   return move;
 }
 
@@ -56,11 +61,22 @@ std::string loss_text(const NodeLoss& loss) {
     case NodeLoss::End::assumed:
       return loss.node + " was lost while fencing was disabled";
     case NodeLoss::End::rebooted:
+      // Only a node that was back before anybody missed it has just rebooted.
+      if (loss.ended_ms > loss.noticed_ms) return loss.node + " was lost, and returned after a reboot";
       return loss.node + " rebooted without leaving the cluster first";
     case NodeLoss::End::returned:
       break;
   }
   return loss.node + " was lost, and returned without a reboot";
+}
+
+OutageRecord retold(OutageRecord outage, const Quoting& quoting) {
+  outage.cause = retold(outage.cause, quoting);
+  if (outage.move) outage.move = retold(*outage.move, quoting);
+  if (!outage.loss) return outage;
+  const CauseFact reason = CauseFact{.kind = CauseFact::Kind::rule, .words = outage.loss->reason}.quoting_marked();
+  outage.loss->reason = retold(MoveReason::of(MoveCause::fencing, {reason}), quoting).text;
+  return outage;
 }
 
 std::string move_text(const MoveRecord& move) {
@@ -73,12 +89,12 @@ std::string outcome_text(const OutageRecord& outage) {
     case OutageRecord::State::down:
       return outage.failed_on.empty() ? "is down" : "is down, and its start failed on " + outage.failed_on;
     case OutageRecord::State::served:
-      // Clients may have reached it meanwhile, if only the link between the nodes was down.
-      if (outage.loss && outage.loss->end == NodeLoss::End::returned)
+      if (outage.was_out_of_contact())
         return formatted("was out of contact for {}, and serves on {}", span_text(outage.lasted_ms), outage.to);
-      return "served again on " + outage.to + (outage.began_unseen ? "" : away_text(outage.lasted_ms));
+      return "served again on " + outage.to +
+             (outage.began_unseen ? "" : away_text(outage.lasted_ms, outage.unseen_ms > notable_doubt_ms));
     case OutageRecord::State::stopped:
-      return formatted("was down for {}, until it was disabled or deleted", span_text(outage.lasted_ms));
+      return formatted("was down for {}, until it was disabled, deleted or stopped", span_text(outage.lasted_ms));
     case OutageRecord::State::unknown:
       break;
   }
@@ -86,9 +102,11 @@ std::string outcome_text(const OutageRecord& outage) {
 }
 
 std::string outage_text(const OutageRecord& outage) {
+  if (outage.is_withdrawn) return "had no such outage after all: " + outage.cause.text;
   if (const auto move = move_of(outage)) return move_text(*move);
+  // The author may be the node that was cut off, so it cannot say that no client has missed a service.
   if (outage.service.empty() && outage.loss)
-    return (outage.loss->taken_over ? "after the takeover: " : "no service was affected: ") + loss_text(*outage.loss);
+    return (outage.loss->taken_over ? "after the takeover: " : "it ran no service: ") + loss_text(*outage.loss);
   return formatted("{}: {}", outcome_text(outage), outage.cause.text);
 }
 

@@ -24,6 +24,7 @@ struct NodeLoss {
   std::int64_t noticed_ms = 0;  ///< from the beginning of the incident
   std::int64_t ended_ms = 0;    ///< likewise
   bool taken_over = false;      ///< a stateless service was served again before `end` was known
+  std::uint32_t failed_fencings = 0;
   friend bool operator==(const NodeLoss&, const NodeLoss&) = default;
 };
 
@@ -56,9 +57,24 @@ struct OutageRecord {
   State state{};
   std::uint64_t sequence =
       0;  ///< above that of every record which its author knew; it orders moves whatever the clocks say
+  std::uint32_t failed_starts = 0;
+  std::int64_t waited_ms = 0;   ///< of `lasted_ms`: nothing happened, until an administrator acted
+  std::int64_t unseen_ms = 0;   ///< of `lasted_ms`: the author could not see a node, where the service may have served
+  std::int64_t earlier_ms = 0;  ///< it may have been down for so long before the author could notice
+  std::uint32_t services = 0;   ///< how many the incident has affected so far; 0: not counted
+  bool is_withdrawn = false;    ///< it only takes back an earlier record, which has turned out to be no outage
   friend bool operator==(const OutageRecord&, const OutageRecord&) = default;
 
   [[nodiscard]] std::int64_t end_ms() const { return down_ms + lasted_ms; }
+  /// Its node was lost and has returned with it, so nobody knows whether it was down at all.
+  [[nodiscard]] bool was_out_of_contact() const {
+    return state == State::served && from == to && loss && loss->end == NodeLoss::End::returned;
+  }
+  /// Whether this is the last word on the outage of which `other` has told before.
+  [[nodiscard]] bool replaces(const OutageRecord& other) const {
+    return down_ms == other.down_ms && service == other.service && state != State::down &&
+           (other.state == State::down || (author == other.author && sequence > other.sequence));
+  }
   /// Whether both describe the same time of the same service, as an interim record and the final one do.
   [[nodiscard]] bool overlaps(const OutageRecord& other) const {
     return service == other.service &&
@@ -70,6 +86,8 @@ struct OutageRecord {
 [[nodiscard]] std::optional<MoveRecord> move_of(const OutageRecord& outage);
 /// "server1 was fenced (unreachable)"
 [[nodiscard]] std::string loss_text(const NodeLoss& loss);
+/// The record as an audience gets it that may not read the words of others.
+[[nodiscard]] OutageRecord retold(OutageRecord outage, const Quoting& quoting);
 /// The text that follows the name of the service.
 [[nodiscard]] std::string move_text(const MoveRecord& move);
 /// Likewise, without a reason: "served again on server1, away for 0.312s".

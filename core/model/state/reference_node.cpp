@@ -23,12 +23,10 @@ void add_nodes_of(const ClusterState& state, const ObjectId& id, std::set<NodeId
   }
 }
 
-}  // namespace
-
-std::vector<ObjectId> followed_clones(const ClusterConfig& config, const ObjectId& id) {
+std::vector<ObjectId> clones_beside(const ClusterConfig& config, const ObjectId& id, Score least) {
   std::vector<ObjectId> followed;
   for (const ColocationConstraint& tie : config.colocations) {
-    const auto clone = tie.score > Score{0} ? clone_options(config, tie.with) : std::nullopt;
+    const auto clone = tie.score >= least ? clone_options(config, tie.with) : std::nullopt;
     if (!clone || clone->promotable || clone->max < 2 ||
         !std::ranges::contains(primitives_of(config, tie.resource), id))
       continue;
@@ -38,13 +36,19 @@ std::vector<ObjectId> followed_clones(const ClusterConfig& config, const ObjectI
   return followed;
 }
 
+}  // namespace
+
+std::vector<ObjectId> followed_clones(const ClusterConfig& config, const ObjectId& id) {
+  return clones_beside(config, id, Score::infinity());
+}
+
 std::optional<NodeId> reference_node(const ClusterConfig& config, const ClusterState& state, const ObjectId& id) {
   std::set<NodeId> nodes;
   add_nodes_of(state, id, nodes);
   if (nodes.size() > 1) {
     nodes.clear();
     for (const Primitive& one : config.primitives) {
-      if (std::ranges::contains(followed_clones(config, one.id), id)) add_nodes_of(state, one.id, nodes);
+      if (std::ranges::contains(clones_beside(config, one.id, Score{1}), id)) add_nodes_of(state, one.id, nodes);
     }
   }
   return nodes.size() == 1 ? std::optional{*nodes.begin()} : std::nullopt;

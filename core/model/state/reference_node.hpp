@@ -11,10 +11,10 @@
 
 namespace duet {
 
-/// The primitives of the clones without roles that the resource is colocated with.
+/// The primitives of the clones without roles that the resource needs on its node. An optional colocation is no need.
 [[nodiscard]] std::vector<ObjectId> followed_clones(const ClusterConfig& config, const ObjectId& id);
 
-/// The only node that may run the resource; if both do, the only one that has a resource which follows that clone.
+/// The only node that may run the resource; if both do, the only one that has a resource which prefers that clone.
 [[nodiscard]] std::optional<NodeId> reference_node(const ClusterConfig& config, const ClusterState& state,
                                                    const ObjectId& id);
 

@@ -71,7 +71,7 @@ void Heartbeat::send_tick() {
 }
 
 void Heartbeat::report_outage(const OutageRecord& outage) {
-  if (unsent_outages_.size() == 2 * OutageRecord::kept) unsent_outages_.erase(unsent_outages_.begin());
+  if (unsent_outages_.size() == limits::events) unsent_outages_.erase(unsent_outages_.begin());
   unsent_outages_.push_back(outage);
 }
 

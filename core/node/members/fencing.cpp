@@ -94,7 +94,7 @@ void FenceController::reword(FencerNote& note) {
 }
 
 void FenceController::report(const FencerNote& note) {
-  events_.fencing(note);
+  events_.fencing(note, name_of(note.request.target));
   TraceText text{{"cause", note.request_id},
                  {"cause_kind", std::string{to_string(note.request.cause)}},
                  {"target", std::to_string(note.request.target.get())},

@@ -3,10 +3,10 @@
 #include "core/node/resources/incident_log.hpp"
 
 #include <algorithm>
+#include <array>
 
-#include "core/base/escape.hpp"
-#include "core/base/format.hpp"
-#include "core/message/ipc_compat.hpp"
+#include "core/base/invariant.hpp"
+#include "core/base/mutant.hpp"
 #include "core/model/config/clone.hpp"
 #include "core/model/config/members.hpp"
 #include "core/model/options/service_check.hpp"
@@ -20,14 +20,18 @@ namespace {
 
 /// A longer outage gets an interim record, which outlasts a restart of duetd.
 constexpr Duration noted_after = 10s;
-/// The peer's record comes with its next heartbeat, unless that node has not seen the outage.
-constexpr Duration record_wait = 1500ms;
 /// A node that was paused notices the pause and the loss of its peer at about the same time.
 constexpr Duration pause_explains = 2s;
 
-MoveReason bounded(MoveReason reason) {
-  reason.text = escape_line(reason.text, MoveReason::text_length - 3);  // "..." may follow
-  return reason;
+/// duet-execd reports a hang after 8 to 10 s (hang_watch.cpp).
+constexpr Duration hang_noticed_after = 8s;
+/// A shorter pause before an administrator's command is no wait for that person.
+constexpr Duration notable_wait = 5s;
+
+using Fact = CauseFact::Kind;
+
+CauseFact end_of(const NodeLoss& loss, Fact kind = Fact::node_end) {
+  return CauseFact{.kind = kind, .node = loss.node, .words = loss_text(loss)}.quoting_marked();
 }
 
 /// The codec refuses a negative or an absurd duration.
@@ -43,6 +47,12 @@ bool is_failure(const ClusterEvent& event) {
   return event.facts && is_operation(event.facts->action) && event.facts->result == EventResult::failed;
 }
 
+bool is_by_administrator(const ClusterEvent* event) {
+  using enum EventAction;
+  return event != nullptr && event->facts &&
+         std::ranges::contains(std::array{commit, request, confirm}, event->facts->action);
+}
+
 /// How long a resource has certainly been unreachable when its failure is reported.
 Duration time_to_notice(const Primitive& primitive, const ClusterEvent& failure) {
   if (failure.facts->status == OpStatus::timed_out) return failure.took_ms * 1ms;
@@ -51,37 +61,12 @@ Duration time_to_notice(const Primitive& primitive, const ClusterEvent& failure)
 
 }  // namespace
 
-IncidentLog::IncidentLog(Services& services, Heartbeat& heartbeat) : Component{services}, heartbeat_{heartbeat} {
-  for (const ClusterEvent& event : events_.after(0)) {
-    last_event_ = event.number;
-    recall_place(event);
-    if (event.facts && event.facts->move) sequence_ = std::max(sequence_, event.facts->move->sequence);
-    if (event.facts && event.facts->outage) sequence_ = std::max(sequence_, event.facts->outage->sequence);
-  }
-  find_unfinished();
-}
-
-void IncidentLog::recall_place(const ClusterEvent& event) {
-  if (!event.node) return;
-  const auto did = [&](EventAction action) {
-    return event.facts && event.facts->action == action && event.facts->result == EventResult::ok;
-  };
-  // Of a move while this node was off, it has only the peer's record.
-  if (event.facts && event.facts->outage && event.facts->outage->state == OutageRecord::State::served) {
-    for (const ObjectId& id : primitives_of(config_.effective(), event.subject)) left_running_[id] = *event.node;
-  }
-  const bool has_role = is_promotable(config_.effective(), event.subject);
-  // A probe makes an event only if it finds the resource running.
-  if (has_role ? did(EventAction::promote) : step_of(event) == EventStep::started || did(EventAction::probe))
-    left_running_[event.subject] = *event.node;
-  const bool has_left = step_of(event) == EventStep::stopped || did(EventAction::demote);
-  if (has_left && left_on(event.subject) == event.node) left_running_.erase(event.subject);
-}
-
-std::optional<NodeId> IncidentLog::left_on(const ObjectId& resource) const {
-  const auto found = left_running_.find(resource);
-  return found == left_running_.end() ? std::nullopt : std::optional{found->second};
-}
+IncidentLog::IncidentLog(Services& services, Heartbeat& heartbeat)
+    : Component{services},
+      heartbeat_{heartbeat},
+      book_{services, heartbeat},
+      last_places_{config_.effective(), self(), events_.after(0)},
+      last_event_{events_.last_number()} {}
 
 std::int64_t IncidentLog::unix_ms(Instant at) const {
   return std::max<std::int64_t>(step_.wall().unix_ms - (now() - at) / 1ms, 0);
@@ -91,30 +76,57 @@ Instant IncidentLog::instant_of(std::int64_t wall_ms) const {
   return now() - std::clamp<std::int64_t>(step_.wall().unix_ms - wall_ms, 0, limits::duration_max / 1ms) * 1ms;
 }
 
+IncidentLog::Origin IncidentLog::origin_at(Instant began, MoveReason cause) const {
+  return {began, unix_ms(began), std::move(cause)};
+}
+
 void IncidentLog::poll() {
-  if (!services_) {
-    services_ = service_table(config_.effective());
-    for (auto& [service, track] : tracks_) {
-      if (track.open && !services_->contains(service)) finish(track, OutageRecord::State::stopped);
-    }
-    std::erase_if(tracks_, [this](const auto& track) { return !services_->contains(track.first); });
-    std::erase_if(left_running_,
-                  [this](const auto& one) { return !services_->contains(outermost(config_.effective(), one.first)); });
-  }
-  if (heartbeat_.is_stalled()) stall_began_ = heartbeat_.last_delivery();
+  started_ = started_.value_or(now());
+  if (!services_) learn_services();
+  follow_hearing();
   read_events();
   follow_services();
-  while (!awaited_.empty() && (now() >= awaited_.front().until || !has_peer())) {
-    record(std::move(awaited_.front().record));
-    awaited_.erase(awaited_.begin());
-  }
-  if (peer_is_told_ || !has_peer()) return;
-  peer_is_told_ = knows_places_ = true;
-  for (const OutageRecord* outage : events_.outages()) heartbeat_.report_outage(*outage);
+  if (!book_.poll()) return;
+  knows_places_ = true;
   // The peer may be a new process, which has not seen these outages begin.
   for (auto& [service, track] : tracks_) {
     if (track.open && !track.open->record.began_unseen) note(track, true);
   }
+}
+
+void IncidentLog::learn_services() {
+  services_ = service_table(config_.effective());
+  for (auto& [service, track] : tracks_) {
+    if (!track.open || services_->contains(service)) continue;
+    // A delete first stops the service for a while, as a restart does.
+    track.open->record.cause.has(Fact::disabled) ? withdraw(track) : finish(track, OutageRecord::State::stopped);
+  }
+  std::erase_if(tracks_, [this](const auto& track) { return !services_->contains(track.first); });
+  last_places_.forget_unless(
+      [this](const ObjectId& id) { return services_->contains(outermost(config_.effective(), id)); });
+}
+
+/// Whether a change of a service on a joined node would be known here at once.
+bool IncidentLog::hears_all() const {
+  if (!has_executor_ || paused_ == now()) return false;
+  if (channel_.is_solo()) return true;
+  if (!channel_.can_send() || heartbeat_.is_stalled()) return false;
+  if (!has_peer()) return true;
+  const NodeId peer = *config_.peer();
+  return now() - peer_.last_heard(peer).value_or(now()) <= heartbeat_overdue && !heartbeat_.peer_is_stalled() &&
+         !state_.node(peer).fitness.lacks(Ability::execute);
+}
+
+void IncidentLog::follow_hearing() {
+  if (heartbeat_.is_stalled()) stall_began_ = heartbeat_.last_delivery();
+  if (hears_all()) {
+    deafness_.last_good = now();
+    return;
+  }
+  // A silence shows only when a heartbeat is overdue.
+  if (deafness_.last_good > deafness_.until + heartbeat_overdue)
+    deafness_.from = deafness_.last_good - heartbeat_overdue;
+  deafness_.until = now();
 }
 
 // ---- the loss of the peer -------------------------------------------------------------------------------------------
@@ -129,11 +141,13 @@ void IncidentLog::read_events() {
     };
     if (!loss_ && std::ranges::any_of(tracks_, served_there)) loss_ = PeerLoss{now(), {name_of(*peer)}};
     if (loss_) loss_->record.end = NodeLoss::End::rebooted;
+    for (auto& [service, track] : tracks_) track.takeover.reset();
     follow_loss(*peer);
   }
   if (const auto lost = view_.is_open() && !loss_ ? peer_.take_inherited_loss() : std::nullopt)
     loss_ = PeerLoss{*lost, {name_of(*peer)}, *lost - view_.transport().gives_up_after};
-  if (!knows_places_) follow_loss(*peer);  // the probes tell what does not run here, and make no event
+  // Neither a probe that finds nothing nor a repeated failure of the fencing makes an event.
+  if (!knows_places_ || (loss_ && loss_->record.failed_fencings < events_.failed_fencings(*peer))) follow_loss(*peer);
   for (const ClusterEvent& event : events_.after(last_event_)) {
     last_event_ = event.number;
     if (event.node == peer) follow_peer(loss_, event, name_of(*peer), events_.fencing_cause(), now());
@@ -148,6 +162,7 @@ void IncidentLog::read_events() {
 void IncidentLog::follow_loss(NodeId peer) {
   if (!loss_) return;
   NodeLoss& loss = loss_->record;
+  loss.failed_fencings = std::max(loss.failed_fencings, events_.failed_fencings(peer));
   const bool is_down = loss.end != NodeLoss::End::pending && loss.end != NodeLoss::End::returned;
   for (auto& [service, track] : tracks_) {
     if (!track.open || !may_run_on(service, peer) || track.node != peer) continue;
@@ -177,6 +192,13 @@ bool IncidentLog::do_all_leave() const {
   return std::ranges::all_of(state_.joined(), [this](NodeId node) { return state_.node(node).leaving; });
 }
 
+bool IncidentLog::is_cluster_stopping() const {
+  return std::ranges::all_of(config_.effective().nodes, [this](const Node& node) {
+    const NodeState& known = state_.node(node.id);
+    return known.evidence ? known.evidence->kind == EvidenceKind::clean_leave : known.leaving;
+  });
+}
+
 bool IncidentLog::may_run_on(const ObjectId& service, NodeId node) const {
   const ResourceOnNode* first = state_.find(services_->at(service).front().primitive.id, node);
   return first != nullptr && first->may_run;
@@ -188,19 +210,20 @@ void IncidentLog::add_lost_services(NodeId peer, bool is_down) {
   const Instant since = loss_->silent_since.value_or(std::min(off, now()));
   if (!loss_origin_) {
     const NodeLoss& loss = loss_->record;
-    const MoveCause cause = loss.end == NodeLoss::End::rebooted ? MoveCause::reboot : MoveCause::fencing;
-    loss_origin_ = {since, unix_ms(since), {cause, loss_->silent_since ? loss.node + " was lost" : loss_text(loss)}};
+    const CauseFact fact = loss_->silent_since ? CauseFact{.kind = Fact::lost, .node = loss.node} : end_of(loss);
+    loss_origin_ = origin_at(since, MoveReason::of(loss_->cause(), {fact}));
   }
   for (const auto& [service, members] : *services_) {
     Track& track = tracks_[service];
     // What this process has never seen may have run on the lost node. The events tell that sooner than the probes.
     const ObjectId& first = members.front().primitive.id;
     const bool is_single = members.front().promoted || config_.effective().clone_around(first) == nullptr;
-    const bool is_unseen =
-        !track.node && !knows_places_ &&
-        (is_down ? is_down_everywhere(members) : is_down_on(members, self()) || (is_single && left_on(first) == peer));
+    const bool is_unseen = !track.node && !knows_places_ &&
+                           (is_down ? is_down_everywhere(members)
+                                    : is_down_on(members, self()) || (is_single && last_places_.of(first) == peer));
     const bool was_there = track.node == peer && (!track.served.empty() || may_run_on(service, peer));
-    if (track.open || (!is_unseen && !was_there) || serving_node(members, track) == self()) continue;
+    if (track.open || track.is_resting || (!is_unseen && !was_there)) continue;
+    if (serving_node(members, track) == self()) continue;
     track.node = peer;
     begin(service, track, *loss_origin_, since);
     track.open->is_of_loss = true;
@@ -215,15 +238,15 @@ void IncidentLog::end_loss() {
       has_returned && paused_ && loss.silent_since && *paused_ + pause_explains >= *loss.silent_since;
   bool has_services = false;
   for (auto& [service, track] : tracks_) {
+    if (!has_returned && loss.record.end != NodeLoss::End::assumed) track.takeover.reset();
     if (!track.open || !std::exchange(track.open->is_of_loss, false)) continue;
     Open& open = *track.open;
     has_services = has_services || open.record.loss.has_value();
     if (!has_returned) {
       // A service that was already leaving keeps its reason, and the node's end is added to it.
-      const MoveCause cause = loss.record.end == NodeLoss::End::rebooted ? MoveCause::reboot : MoveCause::fencing;
       const bool was_leaving = open.record.move && open.record.from == loss.record.node;
-      if (was_leaving) open.record.move->text += "; then " + loss_text(loss.record);
-      open.record.move = bounded(was_leaving ? *open.record.move : MoveReason{cause, loss_text(loss.record)});
+      open.record.move = was_leaving ? open.record.move->followed_by({end_of(loss.record, Fact::then)})
+                                     : MoveReason::of(loss.cause(), {end_of(loss.record)});
       note(track);  // no other duetd knows of this outage
     } else if (!loss.silent_since || open.since < *loss.silent_since) {
       open.record.loss.reset();
@@ -234,16 +257,21 @@ void IncidentLog::end_loss() {
   }
   knows_places_ = knows_places_ || !has_returned;
   if (has_services || !origin || was_own_stall) return;
-  record({.began_ms = origin->began_ms,
-          .cause = origin->cause,
-          .loss = loss.record,
-          .from = loss.record.node,
-          .down_ms = origin->began_ms,
-          .lasted_ms = loss.record.ended_ms,
-          .state = OutageRecord::State::served});
+  book_.write({.began_ms = origin->began_ms,
+               .cause = origin->cause,
+               .loss = loss.record,
+               .from = loss.record.node,
+               .down_ms = origin->began_ms,
+               .lasted_ms = loss.record.ended_ms,
+               .state = OutageRecord::State::served});
 }
 
 // ---- services -------------------------------------------------------------------------------------------------------
+
+/// Beside a peer the shared report counts, so that both nodes end an outage at the same message.
+const Fitness& IncidentLog::fitness_of(NodeId node) const {
+  return has_peer() && !(loss_ && loss_->silent_since) ? state_.node(node).fitness : heartbeat_.fitness_of(node);
+}
 
 MemberState IncidentLog::state_of(const ServiceMember& member, NodeId node) const {
   const NodeState& known = state_.node(node);
@@ -253,12 +281,10 @@ MemberState IncidentLog::state_of(const ServiceMember& member, NodeId node) cons
     const ResourceOnNode* on = state_.find(member.primitive.id, node);
     return known.evidence && (on == nullptr || !on->may_run) ? MemberState::down : MemberState::unsure;
   }
-  // Beside a peer the shared report counts, so that both nodes end an outage at the same message.
-  const Fitness& fitness = has_peer() && !is_lost ? known.fitness : heartbeat_.fitness_of(node);
-  return member_state(config_.effective(), state_, member, node, fitness);
+  return member_state(config_.effective(), state_, member, node, fitness_of(node));
 }
 
-std::optional<NodeId> IncidentLog::serving_node(const std::vector<ServiceMember>& members, const Track& track) const {
+std::optional<NodeId> IncidentLog::serving_node(const Members& members, const Track& track) const {
   const auto serves = [&](NodeId node) {
     return std::ranges::all_of(members, [&](const auto& one) { return state_of(one, node) == MemberState::serves; });
   };
@@ -269,11 +295,11 @@ std::optional<NodeId> IncidentLog::serving_node(const std::vector<ServiceMember>
   return std::nullopt;
 }
 
-bool IncidentLog::is_down_on(const std::vector<ServiceMember>& members, NodeId node) const {
+bool IncidentLog::is_down_on(const Members& members, NodeId node) const {
   return std::ranges::any_of(members, [&](const auto& one) { return state_of(one, node) >= MemberState::mute; });
 }
 
-bool IncidentLog::is_down_everywhere(const std::vector<ServiceMember>& members) const {
+bool IncidentLog::is_down_everywhere(const Members& members) const {
   return std::ranges::all_of(config_.effective().nodes, [&](const Node& node) { return is_down_on(members, node.id); });
 }
 
@@ -289,64 +315,155 @@ void IncidentLog::follow_services() {
   }
 }
 
-void IncidentLog::follow_service(const ObjectId& service, const std::vector<ServiceMember>& members, Track& track) {
+void IncidentLog::follow_service(const ObjectId& service, const Members& members, Track& track, const Order* order) {
+  if (track.open) count_unseen(members, *track.open);
   if (const auto node = serving_node(members, track)) {
-    const bool is_news = track.open || track.served.size() != members.size();
-    if (std::exchange(track.node, node) != node || is_news) track.move.reset();
-    if (is_news) track.served.clear();
-    for (const ServiceMember& member : members) track.served.insert(member.primitive.id);
-    if (track.open) finish(track, OutageRecord::State::served);
+    follow_serving(members, track, *node);
   } else if (track.open) {
-    const bool is_due = now() - track.open->since >= noted_after || do_all_leave();
-    if (is_due && !track.open->is_noted) note(track);
-  } else if (track.served.empty()) {
-    // A service that has never served can still move. It is where its first member is.
-    for (const NodeId joined : state_.joined()) {
-      if (is_in_place(config_.effective(), state_, members.front().primitive.id, joined)) track.node = joined;
-    }
-    follow_left_running(service, members, track);
-  } else {
-    for (const ServiceMember& member : members) {
-      const MemberState state = state_of(member, *track.node);
-      if (state < MemberState::mute || !track.served.contains(member.primitive.id)) continue;
-      const auto shared = state == MemberState::down ? shared_origin(member.primitive.id, track) : std::nullopt;
-      last_origin_ = shared ? *shared : new_origin(member, state, track);
-      begin(service, track, *last_origin_, shared ? now() : last_origin_->began);
-      break;
-    }
+    follow_open(service, track);
+  } else if (!track.served.empty()) {
+    look_for_outage(service, members, track, order);
+  } else if (!track.is_resting) {
+    follow_first_start(service, members, track);
   }
-  if (track.open || !track.served.empty()) left_running_.erase(members.front().primitive.id);
+  if (track.open || !track.served.empty()) last_places_.forget(members.front().primitive.id);
   follow_unfinished(service, members, track);
 }
 
-/// After a power cut of both nodes, nobody has seen the outage begin.
-void IncidentLog::follow_left_running(const ObjectId& service, const std::vector<ServiceMember>& members,
-                                      Track& track) {
-  const std::optional<NodeId> node = left_on(members.front().primitive.id);
+void IncidentLog::count_unseen(const Members& members, Open& open) const {
+  if (!open.is_sure || deafness_.until > open.looked) open.unseen += now() - open.looked;
+  open.looked = now();
+  const auto peer = config_.peer();
+  const std::optional<Evidence>& evidence = state_.node(peer.value_or(self())).evidence;
+  open.is_sure = (is_down_everywhere(members) && !(evidence && evidence->kind == EvidenceKind::fencing_disabled)) ||
+                 mutant::active("IL1");
+}
+
+void IncidentLog::follow_serving(const Members& members, Track& track, NodeId node) {
+  const bool is_news = track.open || track.served.size() != members.size();
+  if (std::exchange(track.node, node) != node || is_news) track.move.reset();
+  if (is_news) track.served.clear();
+  for (const ServiceMember& member : members) track.served.insert(member.primitive.id);
+  track.is_resting = false;
+  if (track.open) {
+    const Open& open = *track.open;
+    // The order has been voided, or has only stopped a member that has left the service since.
+    const auto is_touched = [&](const ServiceMember& member) { return open.touched.contains(member.primitive.id); };
+    const bool was_none = open.is_ordered && !open.record.loss && open.record.from == name_of(node) &&
+                          std::ranges::none_of(members, is_touched);
+    return was_none ? withdraw(track) : finish(track, OutageRecord::State::served);
+  }
+  if (!track.takeover || !has_peer()) return;
+  if (node == self()) {
+    if (is_down_on(members, *config_.peer())) track.takeover.reset();
+    return;
+  }
+  // The peer has kept its copy, so it was this node that was cut off.
+  auto [outage, since] = *std::exchange(track.takeover, std::nullopt);
+  outage.to = outage.from;
+  outage.move.reset();
+  outage.loss->end = NodeLoss::End::returned;
+  outage.loss->taken_over = false;
+  outage.lasted_ms = outage.unseen_ms = outage.loss->ended_ms = span_ms(since, now());
+  book_.write(std::move(outage));
+}
+
+void IncidentLog::follow_open(const ObjectId& service, Track& track) {
+  const Open& open = *track.open;
+  const bool is_peer_older = heartbeat_.peer_joined_at().value_or(now()) < started_;
+  const bool has_peer_seen_it = open.is_guess && (is_peer_older || book_.was_told(service, Instant{}));
+  // With `cluster stop --all`, one node begins to hand its services over before the other one leaves too.
+  const bool is_wanted = open.is_ordered && !open.is_noted && !open.is_of_loss && is_wanted_stop(open.record.cause);
+  if (has_peer_seen_it || is_wanted) {
+    withdraw(track);
+    track = {.restored = track.restored, .is_resting = is_wanted};
+  } else if (!open.is_noted && (now() - open.since >= noted_after || do_all_leave())) {
+    note(track);
+  }
+}
+
+/// A resource that is disabled and yet in the table is stopped for a while, as by a restart. That is an outage.
+bool IncidentLog::is_wanted_stop(const MoveReason& cause) const {
+  if (cause.cause == MoveCause::reboot) return is_cluster_stopping();
+  const auto disabled = std::ranges::find(cause.facts, Fact::disabled, &CauseFact::kind);
+  if (disabled == cause.facts.end()) return false;
+  const auto listed = services_->find(outermost(config_.effective(), disabled->resource));
+  const auto is_it = [&](const ServiceMember& member) { return member.primitive.id == disabled->resource; };
+  const Primitive* primitive = config_.effective().primitive(disabled->resource);
+  return primitive != nullptr && (listed == services_->end() || std::ranges::none_of(listed->second, is_it));
+}
+
+void IncidentLog::look_for_outage(const ObjectId& service, const Members& members, Track& track, const Order* order) {
+  if (track.takeover && has_peer() && !is_down_on(members, *config_.peer())) return;  // its copy may stay
+  for (const ServiceMember& member : members) {
+    const ObjectId& id = member.primitive.id;
+    const MemberState state = state_of(member, *track.node);
+    if (state < MemberState::mute || !track.served.contains(id)) continue;
+    const bool is_ordered = order != nullptr && order->resource == id && order->node == track.node;
+    if (is_ordered && order->cause && is_wanted_stop(*order->cause)) {
+      track = {.restored = track.restored, .is_resting = true};
+      return;
+    }
+    const auto shared = state == MemberState::down ? shared_origin(id, track) : std::nullopt;
+    last_origin_ = shared ? *shared : new_origin(member, state, track, is_ordered ? order : nullptr);
+    begin(service, track, *last_origin_, shared ? now() : last_origin_->began);
+    Open& open = *track.open;
+    const ResourceOnNode* on = state_.find(id, *track.node);
+    open.is_ordered = on != nullptr && on->pending && on->activity == Activity::running && state == MemberState::down;
+    open.unseen = {};  // the time that it takes to notice a failure is certain
+    if (now() - deafness_.until <= heartbeat_overdue)
+      open.record.earlier_ms = span_ms(std::max(deafness_.from, track.restored), open.since);
+    return count_unseen(members, open);
+  }
+}
+
+void IncidentLog::follow_first_start(const ObjectId& service, const Members& members, Track& track) {
+  const ObjectId& first = members.front().primitive.id;
+  // A service that has never served can still move. It is where its first member is.
+  for (const NodeId joined : state_.joined()) {
+    if (is_in_place(config_.effective(), state_, first, joined)) track.node = joined;
+  }
+  // After a power cut of both nodes, nobody has seen the outage begin.
+  const std::optional<NodeId> node = last_places_.of(first);
   if (!node || !is_down_everywhere(members)) return;
-  if (!unseen_origin_)
-    unseen_origin_ = {
-        now(), unix_ms(now()), {MoveCause::reboot, "the cluster was down, and had not stopped its services"}};
+  last_places_.forget(first);
+  if (!unseen_origin_) unseen_origin_ = origin_at(now(), MoveReason::of(MoveCause::reboot, {{Fact::cluster_down}}));
   track.node = node;
   begin(service, track, *unseen_origin_, now());
+  track.open->is_guess = true;
+  follow_open(service, track);
 }
 
 /// An earlier duetd, or the peer, has left an interim record. The outage either goes on, or has ended unseen.
-void IncidentLog::follow_unfinished(const ObjectId& service, const std::vector<ServiceMember>& members, Track& track) {
-  const auto found = unfinished_.find(service);
-  if (found == unfinished_.end()) return;
-  OutageRecord& outage = found->second;
+void IncidentLog::follow_unfinished(const ObjectId& service, const Members& members, Track& track) {
+  const OutageRecord* interim = book_.unfinished(service);
+  if (interim == nullptr) return;
+  OutageRecord outage = *interim;
   if (!track.open && !track.served.empty()) {
     outage.state = OutageRecord::State::unknown;
-    awaited_.push_back({outage, now() + record_wait});
+    book_.await(std::move(outage));
   } else if (track.open ? track.open->record.began_unseen : is_down_everywhere(members)) {
-    track.open = {outage, {instant_of(outage.began_ms), outage.began_ms, outage.cause}, instant_of(outage.down_ms)};
-    track.open->is_noted = true;
+    const Instant since = instant_of(outage.down_ms);
+    const Instant told_until = std::min(since + outage.lasted_ms * 1ms, now());
+    const Duration unseen = std::min<Duration>(outage.unseen_ms * 1ms, told_until - since);
+    const Origin origin{instant_of(outage.began_ms), outage.began_ms, outage.cause};
+    const bool is_of_loss = track.open && track.open->is_of_loss;
+    if (track.open) withdraw(track);
+    track.open = {.record = std::move(outage),
+                  .origin = origin,
+                  .since = since,
+                  .looked = told_until,
+                  .unseen = unseen,
+                  .is_of_loss = is_of_loss,
+                  .is_noted = true,
+                  .idle_since = now()};
+    track.is_resting = false;
+    track.takeover.reset();
     step_.status_changed();
   } else if (!track.open) {
     return;
   }
-  unfinished_.erase(found);
+  book_.forget_unfinished(service);
 }
 
 /// The incident of another service, if the same event has made this resource stop.
@@ -360,92 +477,108 @@ std::optional<IncidentLog::Origin> IncidentLog::shared_origin(const ObjectId& id
   return is_last && events_.recent_trigger(id) != nullptr ? last_origin_ : std::nullopt;
 }
 
-IncidentLog::Origin IncidentLog::new_origin(const ServiceMember& member, MemberState state, const Track& track) const {
+IncidentLog::Origin IncidentLog::new_origin(const ServiceMember& member, MemberState state, const Track& track,
+                                            const Order* order) const {
   const ObjectId& id = member.primitive.id;
-  const std::string node = name_of(*track.node);
   const auto origin = [&](Duration ago, MoveReason cause) {
-    const Instant began = std::max(now() - ago, track.restored);
-    return Origin{began, unix_ms(began), bounded(std::move(cause)),
-                  state == MemberState::mute ? 0 : events_.trigger_of(id)};
+    Origin made = origin_at(std::max(now() - ago, track.restored), std::move(cause));
+    if (state != MemberState::mute) made.trigger = events_.trigger_of(id);
+    return made;
+  };
+  const auto failure = [&](Fact kind) {
+    return MoveReason::of(MoveCause::failure, {{kind, id, name_of(*track.node)}});
   };
   if (state == MemberState::mute) {
+    if (std::ranges::contains(fitness_of(*track.node).hung, id)) return origin(hang_noticed_after, failure(Fact::hung));
     const ServiceCheck check = parse_check(check_settings(member.primitive.meta)).value_or(ServiceCheck{});
-    return origin(check.interval * check.failures,
-                  {MoveCause::failure, formatted("the check of {} failed on {}", id, node)});
+    return origin(check.interval * check.failures, failure(Fact::mute));
   }
   const ClusterEvent* trigger = events_.recent_trigger(id);
-  if (trigger != nullptr && is_failure(*trigger)) {
-    const std::string text =
-        formatted("{} on {}: {}", trigger->subject, name_of(trigger->node.value_or(self())), trigger->text);
+  if (trigger != nullptr && is_failure(*trigger) && !mutant::active("IL2")) {
     const Duration ago = trigger->subject == id ? time_to_notice(member.primitive, *trigger) : Duration{0};
-    return origin(ago, {MoveCause::failure, text});
+    return origin(ago,
+                  MoveReason::of(MoveCause::failure, {fact_of_event(Fact::failed, config_.effective(), *trigger)}));
   }
   if (track.move) return origin({}, *track.move);
+  if (order != nullptr && order->cause) return origin({}, *order->cause);
   const ResourceOnNode* on = state_.find(id, *track.node);
-  const bool is_ordered = on != nullptr && on->pending;
-  if (!is_ordered && on != nullptr && state_.node(*track.node).membership == Membership::joined) {
-    Origin found = origin({}, {MoveCause::failure, formatted("{} was found stopped on {}", id, node)});
-    found.is_unseen = true;
-    return found;
-  }
-  const std::string why = is_ordered ? on->pending->why : formatted("{} stopped on {}", id, node);
-  return origin({}, reason_to_stop(why, state_.node(*track.node), trigger));
+  if (on != nullptr && on->pending)
+    return origin({}, reason_of_pending(config_.effective(), state_, *track.node, on->pending->why, trigger));
+  if (on != nullptr && state_.node(*track.node).membership == Membership::joined && !mutant::active("IL2"))
+    return origin({}, failure(Fact::found_stopped));
+  const MoveCause cause = state_.node(*track.node).leaving ? MoveCause::reboot : MoveCause::rule;
+  return origin({}, MoveReason::of(cause, {{Fact::stopped, id, name_of(*track.node)}}));
 }
 
 void IncidentLog::begin(const ObjectId& service, Track& track, const Origin& origin, Instant since) {
   since = std::max(since, track.restored);
-  track.open = {{.began_ms = origin.began_ms,
-                 .cause = origin.cause,
-                 .author = self(),
-                 .service = service,
-                 .from = name_of(*track.node),
-                 .move = track.move,
-                 .down_ms = origin.began_ms + span_ms(origin.began, since),
-                 .began_unseen = track.served.empty() || origin.is_unseen},
-                origin,
-                since};
+  const bool is_unseen =
+      track.served.empty() || origin.cause.has(Fact::found_stopped) || origin.cause.has(Fact::stopped);
+  track.open = {.record = {.began_ms = origin.began_ms,
+                           .cause = origin.cause,
+                           .author = self(),
+                           .service = service,
+                           .from = name_of(*track.node),
+                           .move = track.move,
+                           .down_ms = origin.began_ms + span_ms(origin.began, since),
+                           .began_unseen = is_unseen},
+                .origin = origin,
+                .since = since,
+                .looked = now(),
+                .unseen = now() - since,
+                .idle_since = now()};
+  track.takeover.reset();
   step_.status_changed();
 }
 
 // ---- orders and their results ---------------------------------------------------------------------------------------
 
-void IncidentLog::explain(Order& order, const Plan& plan) const {
+void IncidentLog::explain(Order& order, const Why& why, const Plan& plan) const {
   const ClusterConfig& config = config_.committed();
-  const PlacementDecision* decision = destination_in(plan, order.resource);
   const bool arrives = is_arrival(config, order.resource, order.action);
   const bool departs = local_effect(order.action) == Action::stop || order.action == Action::demote;
-  if (decision == nullptr || !decision->node || (!arrives && !departs)) return;
-  const auto found = tracks_.find(outermost(config, order.resource));
+  const auto found = arrives || departs ? tracks_.find(outermost(config, order.resource)) : tracks_.end();
   if (found == tracks_.end()) return;
   const Track& track = found->second;
   // A stop on another node ends a stray copy, or the other instance.
-  if (!track.node || track.node == decision->node || (departs && track.node != order.node)) return;
+  if (!track.node || (departs && track.node != order.node)) return;
+  const PlacementDecision* decision = destination_in(plan, order.resource);
+  const ClusterEvent* trigger = events_.recent_trigger(order.resource);
+  if (decision == nullptr || !decision->node || track.node == decision->node) {
+    if (departs && !track.open) order.cause = reason_to_stop(config, state_, plan, order, why, trigger);
+    return;
+  }
   if (track.open && track.open->record.move) {
     order.move = track.open->record.move;
     return;
   }
-  MoveReason reason =
-      reason_to_leave(config, state_, plan, order.resource, *track.node, events_.recent_trigger(order.resource));
+  order.move = reason_to_leave(config, state_, plan, order.resource, *track.node, trigger);
   // The agent of a failed primary withdraws its score, and the plan knows only that.
-  if (reason.cause == MoveCause::rule && track.open && track.open->record.cause.cause == MoveCause::failure)
-    reason = {MoveCause::failure, formatted("{}; {}", track.open->record.cause.text, reason.text)};
-  order.move = bounded(std::move(reason));
+  if (order.move->cause == MoveCause::rule && track.open && track.open->record.cause.cause == MoveCause::failure)
+    order.move = track.open->record.cause.followed_by(order.move->facts);
 }
 
 void IncidentLog::ordered(const Order& order) {
+  if (order.action == Action::probe || order.action == Action::notify) return;
+  if (!services_) learn_services();
   const ObjectId service = outermost(config_.committed(), order.resource);
   const auto found = tracks_.find(service);
-  if (found == tracks_.end() || !services_ || order.action == Action::probe || order.action == Action::notify) return;
+  if (found == tracks_.end()) return;
   Track& track = found->second;
   const bool was_open = track.open.has_value();
   track.move = order.move;
-  follow_service(service, services_->at(service), track);
-  left_running_.erase(order.resource);  // whatever follows has this order as its cause
+  follow_hearing();
+  follow_service(service, services_->at(service), track, &order);
+  last_places_.forget(order.resource);  // whatever follows has this order as its cause
   if (!track.open && track.node && order.move && track.served.empty())
-    begin(service, track, {now(), unix_ms(now()), *order.move}, now());
+    begin(service, track, origin_at(now(), *order.move), now());
   if (!track.open) return;
   Open& open = *track.open;
-  open.is_touched = open.is_touched || order.node == track.node;
+  const ClusterEvent* trigger = events_.recent_trigger(order.resource);
+  const Instant idle_since = std::exchange(open.idle_since, std::nullopt).value_or(now());
+  if (open.record.cause.cause != MoveCause::command && is_by_administrator(trigger) &&
+      now() - idle_since >= notable_wait)
+    open.record.waited_ms = span_ms(idle_since - open.record.waited_ms * 1ms, now());
   if (!open.record.move) open.record.move = order.move;
   if (!was_open) open.is_migration = order.action == Action::migrate_to;
   if (order.action == Action::start) open.is_migration = false;
@@ -455,31 +588,61 @@ void IncidentLog::ordered(const Order& order) {
 }
 
 void IncidentLog::ended(NodeId node, const OpResult& result) {
-  const OpStatus status = result.outcome.status;
-  const bool has_failed = status != OpStatus::voided && status != OpStatus::cancelled &&
-                          (status != OpStatus::done || result.outcome.exit_code != 0);
   const ObjectId service = outermost(config_.committed(), result.resource);
   touched_.insert(service);
-  if (!activates(result.action)) return;
+  const OpStatus status = result.outcome.status;
+  const bool changes = activates(result.action) || result.action == Action::stop || result.action == Action::demote;
+  if (!changes || status == OpStatus::voided) return;
+  if (config_.committed().clone(service) != nullptr) {
+    // The instance is a member of the services that need it, too.
+    for (auto& [other, track] : tracks_) {
+      if (track.open && track.open->is_ordered && track.node == node) track.open->touched.insert(result.resource);
+    }
+  }
   const auto found = tracks_.find(service);
   if (found == tracks_.end() || !found->second.open) return;
   Track& track = found->second;
-  track.open->worked_until = node == self() ? std::optional{instant_of(result.outcome.unix_ms)} : std::nullopt;
-  if (!has_failed) return;
-  track.open->is_migration = false;
+  Open& open = *track.open;
+  if (track.node == node) open.touched.insert(result.resource);
+  open.idle_since = now();
+  if (!activates(result.action)) return;
+  open.started_on = node;
+  open.worked_until = node == self() ? std::optional{instant_of(result.outcome.unix_ms)} : std::nullopt;
+  if (status == OpStatus::cancelled || (status == OpStatus::done && result.outcome.exit_code == 0)) return;
+  open.is_migration = false;
   if (!acquires(result.action) || track.node != node) return;
-  if (std::exchange(track.open->record.failed_on, name_of(node)) != name_of(node)) note(track);
+  ++open.record.failed_starts;
+  if (std::exchange(open.record.failed_on, name_of(node)) != name_of(node)) note(track);
 }
 
 // ---- records --------------------------------------------------------------------------------------------------------
+
+OutageRecord IncidentLog::record_of(const Open& open, Instant end) {
+  OutageRecord outage = open.record;
+  outage.lasted_ms = span_ms(open.since, end);
+  // What lies after `end` was a stall, and so was unseen.
+  const Duration rest = end < open.looked || !open.is_sure ? end - open.looked : Duration{0};
+  outage.unseen_ms = std::clamp<std::int64_t>((open.unseen + rest) / 1ms, 0, outage.lasted_ms);
+  outage.waited_ms = std::min(outage.waited_ms, outage.lasted_ms);
+  return outage;
+}
+
+/// The history may not hold the records of so many services, and then the others say how many they were.
+void IncidentLog::count_services(OutageRecord& outage) {
+  if (tracks_.size() <= OutageRecord::kept) return;
+  if (widest_.first != outage.began_ms) widest_ = {outage.began_ms, 0};
+  const auto count = std::ranges::count_if(
+      tracks_, [&](const auto& one) { return one.second.open && one.second.open->record.began_ms == outage.began_ms; });
+  outage.services = widest_.second = std::max({widest_.second, outage.services, static_cast<std::uint32_t>(count)});
+}
 
 /// A node that waits to fence its peer may itself be the one that is cut off, so it records nothing about the peer.
 void IncidentLog::note(Track& track, bool is_for_peer) {
   Open& open = *track.open;
   if (open.is_of_loss || open.is_migration || open.heard_again) return;
   open.is_noted = true;
-  open.record.lasted_ms = span_ms(open.since, now());
-  if (is_for_peer || track.node == self() || !has_peer()) record(open.record);
+  count_services(open.record);
+  if (is_for_peer || track.node == self() || !has_peer()) book_.write(record_of(open, now()));
 }
 
 /// A stalled ring holds back the last result or the check's verdict, while clients are already served.
@@ -490,92 +653,67 @@ Instant IncidentLog::served_since(const Open& open) const {
 }
 
 void IncidentLog::finish(Track& track, OutageRecord::State state) {
+  count_services(track.open->record);
   Open open = *std::exchange(track.open, std::nullopt);
-  const bool kept_running = open.heard_again && !open.is_touched;
-  track.restored = kept_running ? *open.heard_again : state == OutageRecord::State::served ? served_since(open) : now();
-  open.record.state = state;
-  // Only a stateless service can be served here before the loss has ended (S26).
-  const bool is_takeover = open.is_of_loss && loss_ && open.record.loss && track.node == self() && !has_peer();
-  if (is_takeover && state == OutageRecord::State::served) {
-    loss_->record.taken_over = open.record.loss->taken_over = true;
-    open.record.move = bounded({MoveCause::fencing, loss_text(*open.record.loss)});
-  }
+  const bool serves = state == OutageRecord::State::served;
+  const bool kept_running = open.heard_again && open.touched.empty();
+  track.restored = std::max(open.since, kept_running ? *open.heard_again : serves ? served_since(open) : now());
   if (open.is_migration) open.record.down_ms += span_ms(open.since, now());
-  open.record.lasted_ms = open.is_migration ? 0 : span_ms(open.since, track.restored);
-  if (state == OutageRecord::State::served) open.record.to = name_of(*track.node);
+  OutageRecord outage = record_of(open, open.is_migration ? open.since : track.restored);
+  outage.state = state;
+  if (serves) outage.to = name_of(*track.node);
+  const bool serves_alone = serves && outage.loss && track.node == self() && !has_peer();
+  // Only a stateless service can be served here before the loss has ended (S26).
+  if (serves_alone && open.is_of_loss) {
+    loss_->record.taken_over = outage.loss->taken_over = true;
+    outage.move = MoveReason::of(MoveCause::fencing, {end_of(*outage.loss)});
+  }
   step_.status_changed();
-  if (track.node == self() || open.heard_again || !has_peer()) return record(std::move(open.record));
-  ++sequence_;  // for the peer's record, which may come after the next one of this node
-  awaited_.push_back({std::move(open.record), now() + record_wait});
-}
-
-void IncidentLog::record(OutageRecord outage) {
-  outage.author = self();
-  outage.sequence = ++sequence_;
-  keep(outage);
-  // No early heartbeat: wall times decide which records exist, and must not shift the stream (S13).
-  if (peer_is_told_) heartbeat_.report_outage(outage);
-}
-
-void IncidentLog::keep(const OutageRecord& outage) {
-  const std::vector<Node>& nodes = config_.effective().nodes;
-  const auto node = std::ranges::find(nodes, outage.to.empty() ? outage.from : outage.to, &Node::name);
-  sequence_ = std::max(sequence_, outage.sequence);
-  events_.outage(outage, node == nodes.end() ? std::nullopt : std::optional{node->id});
-}
-
-void IncidentLog::receive(const std::vector<OutageRecord>& records) {
-  bool has_news = false;
-  for (const OutageRecord& outage : records) {
-    const std::vector<const OutageRecord*> known = events_.outages();
-    const auto is_newer = [&](const OutageRecord* one) {
-      return one->loss.has_value() == outage.loss.has_value() && one->sequence >= outage.sequence;
-    };
-    if (std::ranges::any_of(known, [&](const OutageRecord* one) { return *one == outage; })) continue;
-    const auto is_answered = [&](const Awaited& one) {
-      // A node that has just joined may have missed the beginning, and then this node's record says more.
-      return one.record.service == outage.service && (one.record.began_unseen || !outage.began_unseen);
-    };
-    const auto awaited = std::ranges::find_if(awaited_, is_answered);
-    const bool was_awaited = outage.state != OutageRecord::State::down && awaited != awaited_.end();
-    if (was_awaited) awaited_.erase(awaited);
-    // The history has dropped older records, and would drop them again.
-    if (!was_awaited && std::cmp_greater_equal(std::ranges::count_if(known, is_newer), OutageRecord::kept)) continue;
-    keep(outage);
-    has_news = true;
+  if (serves_alone && outage.from != outage.to && (open.is_of_loss || outage.loss->end == NodeLoss::End::assumed)) {
+    track.takeover = {book_.write(std::move(outage)), open.since};
+  } else if (track.node == self() || open.heard_again || !has_peer()) {
+    book_.write(std::move(outage));
+  } else {
+    // A join has found the service on the peer, which alone knows since when it serves there.
+    const bool is_found = serves && open.started_on != track.node;
+    if (!is_found || !book_.was_told(outage.service, open.since))
+      return book_.await(std::move(outage), is_found && open.is_noted);
+    if (open.is_noted) book_.withdraw(std::move(outage));
   }
-  if (has_news) find_unfinished();
 }
 
-void IncidentLog::find_unfinished() {
-  std::map<ObjectId, const OutageRecord*> newest;
-  const auto rank = [](const OutageRecord* one) { return std::pair{one->sequence, one->state}; };
-  for (const OutageRecord* outage : events_.outages()) {
-    if (outage->began_unseen && outage->state == OutageRecord::State::down) continue;  // the peer's may say more
-    const OutageRecord*& best = newest.try_emplace(outage->service, outage).first->second;
-    if (rank(outage) > rank(best)) best = outage;
-  }
-  for (const Awaited& one : awaited_) newest.erase(one.record.service);
-  unfinished_.clear();
-  for (const auto& [service, outage] : newest) {
-    if (outage->state == OutageRecord::State::down) unfinished_.emplace(service, *outage);
+void IncidentLog::withdraw(Track& track) {
+  Open open = *std::exchange(track.open, std::nullopt);
+  if (open.is_noted) book_.withdraw(std::move(open.record));
+  step_.status_changed();
+}
+
+void IncidentLog::check() const {
+  DUET_INVARIANT(loss_ || !loss_origin_);
+  DUET_INVARIANT(!loss_ || loss_->record.end == NodeLoss::End::pending);
+  for (const auto& [service, track] : tracks_) {
+    DUET_INVARIANT(track.served.empty() || (track.node && !track.is_resting));
+    DUET_INVARIANT(!track.takeover || (!track.open && track.takeover->record.loss));
+    if (!track.open) continue;
+    const Open& open = *track.open;
+    DUET_INVARIANT(!track.is_resting && open.record.service == service);
+    DUET_INVARIANT(open.record.state == OutageRecord::State::down && !open.record.is_withdrawn);
+    DUET_INVARIANT(open.since <= open.looked && open.looked <= now());
+    DUET_INVARIANT(open.unseen >= Duration{0} && open.unseen <= open.looked - open.since);
+    DUET_INVARIANT(loss_ || !open.is_of_loss);
   }
 }
 
 std::vector<OutageRecord> IncidentLog::unrecorded(Instant at) const {
   std::vector<OutageRecord> outages;
   for (const auto& [service, track] : tracks_) {
-    if (!track.open || track.open->is_migration) continue;
-    outages.push_back(track.open->record);
-    outages.back().lasted_ms = span_ms(track.open->since, at);
+    if (track.open && !track.open->is_migration) outages.push_back(record_of(*track.open, at));
   }
-  for (const Awaited& one : awaited_) {
-    if (outages.size() < limits::resources) outages.push_back(one.record);
-  }
+  book_.add_awaited(outages);
   if (loss_) {
     const Instant began = loss_origin_ ? loss_origin_->began : loss_->noticed;
     const Origin origin =
-        loss_origin_.value_or(Origin{began, unix_ms(began), {MoveCause::fencing, loss_text(loss_->record)}});
+        loss_origin_.value_or(origin_at(began, MoveReason::of(MoveCause::fencing, {end_of(loss_->record)})));
     outages.push_back({origin.began_ms, origin.cause, loss_->record, self(), "", loss_->record.node});
     outages.back().down_ms = origin.began_ms;
     outages.back().lasted_ms = span_ms(began, at);

@@ -72,12 +72,66 @@ MoveCause cause_of_reason(Reason reason, const NodeState& from) {
   return failed ? MoveCause::failure : MoveCause::rule;
 }
 
-std::optional<MoveReason> after_command(const std::string& why, const ClusterEvent* trigger) {
+/// The primitives without which the resource does not run.
+std::vector<ObjectId> prerequisites_of(const ClusterConfig& config, const ObjectId& id) {
+  std::vector<ObjectId> needed = with_its_group(config, id);
+  const ObjectId service = outermost(config, id);
+  const auto names_it = [&](const ObjectId& name) { return name == id || name == service; };
+  for (const ColocationConstraint& tie : config.colocations) {
+    if (tie.score.is_infinity() && names_it(tie.resource)) needed.append_range(primitives_of(config, tie.with));
+  }
+  for (const OrderConstraint& tie : config.orders) {
+    if (tie.kind == OrderKind::mandatory && names_it(tie.then)) needed.append_range(primitives_of(config, tie.first));
+  }
+  return needed;
+}
+
+/// Follows "it starts after X, which is not running" to the resource that has a reason of its own.
+RootReason root_of_stop(const ClusterConfig& config, const Plan& plan, const Order& order, const Why& why) {
+  std::vector<ObjectId> suspects{order.resource};
+  for (std::size_t next = 0; next < suspects.size(); ++next) {
+    const ObjectId id = suspects[next];
+    for (const auto* decisions : {&plan.placement, &plan.promotion}) {
+      const auto found = decisions->find(id);
+      if (found == decisions->end() || found->second.node) continue;
+      const PlacementDecision& decision = found->second;
+      if (!only_follows(decision.why) && decision.why.reason != Reason::no_node) return {id, decision.why};
+      if (const auto verdict = decision.verdicts.find(order.node); verdict != decision.verdicts.end()) {
+        const auto ban = std::ranges::find_if_not(verdict->second.why, only_follows);
+        if (ban != verdict->second.why.end()) return {id, *ban};
+      }
+      for (ObjectId& needed : prerequisites_of(config, id)) {
+        if (!std::ranges::contains(suspects, needed)) suspects.push_back(std::move(needed));
+      }
+      break;
+    }
+  }
+  return {order.resource, why};
+}
+
+std::size_t place_after(const std::string& text, std::string_view mark) {
+  const std::size_t at = text.find(mark);
+  return at == std::string::npos ? at : at + mark.size();
+}
+
+/// Knows where the policy's sentences quote a program, a rule or an attribute.
+CauseFact fact_of_rule(const ObjectId& subject, const Why& why, const NodeState& node) {
+  CauseFact fact{.kind = CauseFact::Kind::rule, .resource = subject, .words = why.text};
+  const bool is_own_diagnosis = std::ranges::any_of(node.fitness.impairments, [&](const Impairment& one) {
+    return is_in_own_words(one.ability) && why.text.ends_with(": " + one.why);
+  });
+  if (is_among(why.reason, {Reason::tracker, Reason::unfit, Reason::promotion_lock}) && !is_own_diagnosis)
+    return std::move(fact).quoting(place_after(why.text, ": "));
+  if (why.reason == Reason::location) return std::move(fact).quoting(why.text.find('('));
+  if (is_among(why.reason, {Reason::unhealthy, Reason::no_node})) return std::move(fact).quoting(0);
+  return std::move(fact).quoting_marked();
+}
+
+std::optional<CauseFact> command_in(const ClusterEvent* trigger) {
   if (trigger == nullptr || !trigger->facts) return std::nullopt;
   const EventFacts& facts = *trigger->facts;
   if (facts.action != EventAction::commit && facts.action != EventAction::request) return std::nullopt;
-  return MoveReason{MoveCause::command,
-                    formatted("{}after '{}' by {}", why.empty() ? "" : why + ", ", facts.detail, facts.author)};
+  return CauseFact{.kind = CauseFact::Kind::command, .words = facts.author, .quotation = facts.detail};
 }
 
 }  // namespace
@@ -93,26 +147,60 @@ MoveReason reason_to_leave(const ClusterConfig& config, const ClusterState& stat
   const auto [subject, why] = root_reason(config, plan, resource, from);
   const MoveCause cause = cause_of_reason(why.reason, state.node(from));
   const ResourceOnNode* on = state.find(subject, from);
-  if (why.reason == Reason::migration_threshold && on != nullptr && !on->failures.empty())
-    return {cause, formatted("{}: {}; {}", subject, why.text, policy::describe(on->failures.back()))};
-  if (cause == MoveCause::failure) return {cause, formatted("{}: {}", subject, why.text)};
+  const CauseFact rule = fact_of_rule(cause == MoveCause::failure ? subject : "", why, state.node(from));
+  if (why.reason == Reason::migration_threshold && on != nullptr && !on->failures.empty()) {
+    const Why last{Reason::recover, policy::describe(on->failures.back())};
+    return MoveReason::of(cause, {rule, fact_of_rule("", last, state.node(from))});
+  }
   // No event reports a new promotion score, so the last trigger would be unrelated.
   const bool has_trigger = trigger != nullptr && trigger->facts && why.reason != Reason::promotion_score;
-  if (!has_trigger || (cause != MoveCause::command && cause != MoveCause::rule)) return {cause, why.text};
+  if (!has_trigger || (cause != MoveCause::command && cause != MoveCause::rule)) return MoveReason::of(cause, {rule});
+  if (const auto command = command_in(trigger)) return MoveReason::of(MoveCause::command, {rule, *command});
+  if (cause == MoveCause::command || why.reason == Reason::tracker) return MoveReason::of(cause, {rule});
   const EventFacts& facts = *trigger->facts;
-  if (auto command = after_command(why.text, trigger)) return *command;
-  if (cause == MoveCause::command) return {cause, why.text};
-  const std::string node = trigger->node ? config.node_name(*trigger->node) : "";
   const bool has_failed = is_operation(facts.action) && facts.result == EventResult::failed && trigger->node == from;
-  return {has_failed ? MoveCause::failure : cause,
-          formatted("{}; just before, {}{}: {}", why.text, trigger->subject.empty() ? "" : trigger->subject + " on ",
-                    node, facts.action == EventAction::check ? facts.detail : trigger->text)};
+  return MoveReason::of(has_failed ? MoveCause::failure : cause,
+                        {rule, fact_of_event(CauseFact::Kind::just_before, config, *trigger)});
 }
 
-MoveReason reason_to_stop(const std::string& why, const NodeState& node, const ClusterEvent* trigger) {
-  if (node.leaving) return {MoveCause::reboot, why};
-  // `why` is about one resource, and the command is the cause of the whole incident.
-  return after_command("", trigger).value_or(MoveReason{MoveCause::rule, why});
+MoveReason reason_to_stop(const ClusterConfig& config, const ClusterState& state, const Plan& plan, const Order& order,
+                          const Why& why, const ClusterEvent* trigger) {
+  using Kind = CauseFact::Kind;
+  const NodeState& node = state.node(order.node);
+  if (node.leaving) return reason_of_pending(config, state, order.node, why.text, trigger);
+  const RootReason root = root_of_stop(config, plan, order, why);
+  std::vector<CauseFact> facts;
+  // The policy's reason is about one resource, and a command is the cause of the whole incident.
+  const auto command = command_in(trigger);
+  if (is_among(root.why.reason, {Reason::disabled, Reason::stop_all}))
+    facts.push_back({.kind = Kind::disabled, .resource = root.resource, .words = command ? "" : root.why.text});
+  if (command) facts.push_back(*command);
+  if (!facts.empty()) return MoveReason::of(MoveCause::command, std::move(facts));
+  const MoveCause cause = cause_of_reason(root.why.reason, node);
+  return MoveReason::of(cause == MoveCause::failure || cause == MoveCause::command ? cause : MoveCause::rule,
+                        {fact_of_rule(root.why.reason == Reason::tracker ? "" : root.resource, root.why, node)});
+}
+
+MoveReason reason_of_pending(const ClusterConfig& config, const ClusterState& state, NodeId node,
+                             const std::string& why, const ClusterEvent* trigger) {
+  constexpr auto rule = CauseFact::Kind::rule;
+  if (state.node(node).leaving)
+    return MoveReason::of(MoveCause::reboot, {{.kind = rule, .words = config.node_name(node) + " is leaving the cluster"}});
+  if (const auto command = command_in(trigger)) return MoveReason::of(MoveCause::command, {*command});
+  return MoveReason::of(MoveCause::rule, {{.kind = rule, .quotation = why}});
+}
+
+CauseFact fact_of_event(CauseFact::Kind kind, const ClusterConfig& config, const ClusterEvent& event) {
+  const EventFacts facts = event.facts.value_or(EventFacts{});
+  CauseFact fact{kind, event.subject, event.node ? config.node_name(*event.node) : "", event.text};
+  if (facts.action == EventAction::check) {
+    // A tracker's verdict, or the new value of an attribute.
+    fact.words = facts.detail;
+    return std::move(fact).quoting(std::min(place_after(facts.detail, ": "), place_after(facts.detail, " is now ")));
+  }
+  if (!is_operation(facts.action) || facts.detail.empty()) return fact;
+  const std::size_t at = place_after(event.text, " (");
+  return std::move(fact).quoting(at, event.text.size() - at - 1);
 }
 
 }  // namespace duet::node

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/message/ipc.hpp"
+#include "core/message/stream.hpp"
 #include "core/model/plan.hpp"
 
 namespace duet::node {
@@ -16,7 +17,15 @@ namespace duet::node {
 [[nodiscard]] MoveReason reason_to_leave(const ClusterConfig& config, const ClusterState& state, const Plan& plan,
                                          const ObjectId& resource, NodeId from, const ClusterEvent* trigger);
 
-/// The cause of a stop that no failure and no move explains. `why`: the policy's reason.
-[[nodiscard]] MoveReason reason_to_stop(const std::string& why, const NodeState& node, const ClusterEvent* trigger);
+/// The cause of a stop after which the resource starts nowhere else. `why`: the policy's reason for that operation.
+[[nodiscard]] MoveReason reason_to_stop(const ClusterConfig& config, const ClusterState& state, const Plan& plan,
+                                        const Order& order, const Why& why, const ClusterEvent* trigger);
+
+/// Likewise without a plan: for the stop of a clone that the service needs, or one that 0.6.0 has ordered.
+[[nodiscard]] MoveReason reason_of_pending(const ClusterConfig& config, const ClusterState& state, NodeId node,
+                                           const std::string& why, const ClusterEvent* trigger);
+
+/// `kind` with the text of the event, in which the words of others are a quotation.
+[[nodiscard]] CauseFact fact_of_event(CauseFact::Kind kind, const ClusterConfig& config, const ClusterEvent& event);
 
 }  // namespace duet::node

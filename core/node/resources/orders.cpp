@@ -38,7 +38,7 @@ bool OrderDispatcher::may_give(const PlannedOp& op) {
 void OrderDispatcher::give(const PlannedOp& op) {
   const OpId id{state_.stream_epoch, ++sequence_, self()};
   Order order{id, op.resource, op.node, op.action, config_.entry().position, op.why.text, op.step};
-  incidents_.explain(order, planner_.plan());
+  incidents_.explain(order, op.why, planner_.plan());
   if (!channel_.send(std::move(order))) return;
   undelivered_.insert({op.resource, op.node});
   step_.trace(TraceKind::decision,

@@ -17,6 +17,10 @@ struct PeerLoss {
   std::optional<Instant> heard_again = {};
   std::optional<Instant> power_off_sent = {};
 
+  /// A node that was missed has been lost, however that ends.
+  [[nodiscard]] MoveCause cause() const {
+    return record.end == NodeLoss::End::rebooted && !silent_since ? MoveCause::reboot : MoveCause::fencing;
+  }
   /// Whether a failure of a resource has demanded the fencing.
   [[nodiscard]] bool follows_failure() const {
     return record.cause == CauseKind::stop_failed || record.cause == CauseKind::resource_rule;

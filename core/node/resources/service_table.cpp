@@ -63,6 +63,7 @@ MemberState member_state(const ClusterConfig& config, const ClusterState& state,
   if (on->activity == Activity::unknown) return MemberState::unsure;
   if (on->activity != Activity::running || (member.promoted && on->promotion != Promotion::promoted))
     return MemberState::down;
+  if (std::ranges::contains(fitness.hung, member.primitive.id)) return MemberState::mute;
   const CheckState check = check_state(config, state, member.primitive, node, fitness);
   if (check == CheckState::mute) return MemberState::mute;
   return check == CheckState::awaited ? MemberState::unsure : MemberState::serves;

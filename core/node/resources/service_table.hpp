@@ -22,7 +22,7 @@ using ServiceTable = std::map<ObjectId, std::vector<ServiceMember>>;
 enum class MemberState : std::uint8_t {
   serves,
   unsure,  ///< not probed yet, or its check has no verdict yet
-  mute,    ///< it runs, and its check fails
+  mute,    ///< it runs, and hangs or fails its check
   down,
 };
 /// `fitness`: the newest report of that node.

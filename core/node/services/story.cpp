@@ -3,6 +3,7 @@
 #include "core/node/services/story.hpp"
 
 #include <algorithm>
+#include <array>
 
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
@@ -98,12 +99,17 @@ std::uint64_t EventLog::record(ClusterEvent event, EventFacts facts) {
 
 void EventLog::record_trigger(ClusterEvent event, EventFacts facts, const std::optional<std::set<ObjectId>>& affected) {
   trigger_ = record(std::move(event), std::move(facts));
-  if (affected) {
-    for (const ObjectId& id : *affected) own_triggers_[id] = {trigger_, step_.now()};
-  } else {
-    general_trigger_ = {trigger_, step_.now()};
-    own_triggers_.clear();
-  }
+  if (!affected) return make_general_trigger(trigger_);
+  for (const ObjectId& id : *affected) own_triggers_[id] = {trigger_, step_.now()};
+}
+
+void EventLog::make_general_trigger(std::uint64_t number) {
+  general_trigger_ = {number, step_.now()};
+  own_triggers_.clear();
+}
+
+std::uint32_t EventLog::failed_fencings(NodeId node) const {
+  return nodes_.contains(node) ? nodes_.at(node).failed_fencings : 0;
 }
 
 std::uint64_t EventLog::trigger_of(const ObjectId& resource) const {
@@ -129,6 +135,7 @@ void EventLog::lost(NodeId node, Duration took, EventFacts facts) {
   const std::uint64_t cause = earlier.fencing != 0 ? earlier.fencing : earlier.lost;
   earlier.lost =
       record({.cause = cause, .took_ms = took / 1ms, .kind = EventKind::node, .node = node}, std::move(facts));
+  make_general_trigger(earlier.lost);  // a stateless service starts without evidence
 }
 
 void EventLog::reported_off(NodeId node, Duration took, const std::string& text) {
@@ -156,7 +163,7 @@ void EventLog::evidence(const Evidence& evidence) {
   record_trigger({.cause = cause, .kind = EventKind::fencing, .node = evidence.node}, evidence_facts(evidence));
 }
 
-void EventLog::fencing(const FencerNote& note) {
+void EventLog::fencing(const FencerNote& note, const std::string& target_name) {
   NodeEvents& earlier = nodes_[note.request.target];
   const CauseKind kind = note.request.cause;
   if (note.kind == FencerNote::Kind::dispatch) return;  // the device's answer is recorded, with its duration
@@ -172,6 +179,11 @@ void EventLog::fencing(const FencerNote& note) {
                      .node = note.request.target,
                      .subject = of_device ? note.device : ObjectId{}};
   EventFacts facts = fencing_facts(note);
+  if (note.kind == FencerNote::Kind::failed) ++earlier.failed_fencings;
+  // The event's line begins with the name of the target, so "the other node" would read as this one.
+  constexpr std::string_view target_words = "the other node";
+  if (const auto at = facts.detail.find(target_words); note.kind == FencerNote::Kind::delay && at != std::string::npos)
+    facts.detail.replace(at, target_words.size(), target_name);
   event.text = event_text(facts);
   if (first) event.reason = kind == CauseKind::lost ? "unreachable" : note.text;
   if (note.attempt > 1 && timeline_.has(event)) return;  // fencing is retried without end; each failure shows once
@@ -245,12 +257,12 @@ void EventLog::resource_deleted(const ObjectId& resource) {
 }
 
 void EventLog::outage(const OutageRecord& outage, std::optional<NodeId> node) {
-  const bool has_ended = outage.state == OutageRecord::State::served || outage.state == OutageRecord::State::stopped;
-  const EventResult open = outage.state == OutageRecord::State::down ? EventResult::failed : EventResult::lost;
+  using enum EventResult;
+  constexpr std::array results{failed, ok, ok, lost};  // by OutageRecord::State
   record(
       {.kind = outage.service.empty() ? EventKind::node : EventKind::resource, .node = node, .subject = outage.service},
       {.action = move_of(outage) ? EventAction::move : EventAction::outage,
-       .result = has_ended ? EventResult::ok : open,
+       .result = outage.is_withdrawn ? cancelled : results.at(std::to_underlying(outage.state)),
        .outage = outage});
 }
 

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/limits.hpp"
 #include "core/fencing/fencer.hpp"
 #include "core/node/services/observer.hpp"
 #include "core/node/services/step_context.hpp"
@@ -38,7 +39,7 @@ class EventLog : public Observer {
   void leaving(NodeId node);
   void left(NodeId node);
   void evidence(const Evidence& evidence);
-  void fencing(const FencerNote& note);
+  void fencing(const FencerNote& note, const std::string& target_name);
   void ordered(const Order& order);
   void outcome(const ClusterConfig& config, NodeId node, const OpResult& result, const FailureEffect& effect);
   void hint(const ResourceHint& hint);
@@ -51,6 +52,10 @@ class EventLog : public Observer {
   [[nodiscard]] std::optional<PlannedJob> running_job(Instant now) const;
 
   [[nodiscard]] std::vector<const OutageRecord*> outages() const { return timeline_.outages(); }
+  [[nodiscard]] std::uint64_t last_number() const { return timeline_.last_number(); }
+  [[nodiscard]] bool is_full() const { return timeline_.size() >= limits::events; }
+  /// Since the node last joined.
+  [[nodiscard]] std::uint32_t failed_fencings(NodeId node) const;
   /// The last event that has changed the plan for the resource; null if it is too old to explain an operation.
   [[nodiscard]] const ClusterEvent* recent_trigger(const ObjectId& resource) const;
   /// The number of that event, however old it is.
@@ -66,12 +71,14 @@ class EventLog : public Observer {
   struct NodeEvents {
     std::uint64_t lost = 0;     ///< the node's loss, or its request to leave
     std::uint64_t fencing = 0;  ///< the decision to fence the node
+    std::uint32_t failed_fencings = 0;
   };
   struct Trigger {
     std::uint64_t number = 0;
     Instant at = {};  ///< the event's own time is wall time, which may jump (S13)
   };
   void lost(NodeId node, Duration took, EventFacts facts);
+  void make_general_trigger(std::uint64_t number);
   [[nodiscard]] const Trigger& last_trigger(const ObjectId& resource) const;
 
   StepContext& step_;

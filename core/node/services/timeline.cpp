@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <numeric>
+#include <ranges>
 
 #include "core/base/escape.hpp"
 #include "core/base/limits.hpp"
@@ -64,18 +65,37 @@ void Timeline::keep(ClusterEvent event) {
     }
   }
   sorts_[sort].insert(last_);
-  events_.emplace(last_, std::move(event));
+  const ClusterEvent& kept = events_.emplace(last_, std::move(event)).first->second;
+  if (kept.facts && kept.facts->outage) {
+    std::vector<std::uint64_t> replaced;
+    for (const ClusterEvent* one : records_) {
+      if (kept.facts->outage->replaces(*one->facts->outage) && one->facts->action != EventAction::move)
+        replaced.push_back(one->number);
+    }
+    for (const std::uint64_t number : replaced) drop(number);
+    records_.push_back(&kept);
+  }
   if (events_.size() > limits::events) drop_one();
 }
 
 /// The oldest event of a sort that exceeds its share. There is such a sort, because the shares add up to the limit.
 void Timeline::drop_one() {
-  std::uint64_t oldest = last_;
-  for (std::size_t sort = 0; sort < sorts_.size(); ++sort) {
-    if (sorts_[sort].size() > sort_shares[sort]) oldest = std::min(oldest, *sorts_[sort].begin());
-  }
-  for (auto& numbers : sorts_) numbers.erase(oldest);
-  events_.erase(oldest);
+  const auto first_if_over = [this](std::size_t sort) {
+    return sorts_[sort].size() > sort_shares[sort] ? *sorts_[sort].begin() : UINT64_MAX;
+  };
+  const std::size_t sort = std::ranges::min(std::views::iota(std::size_t{0}, sorts_.size()), {}, first_if_over);
+  if (sort < failover_sort) return drop(*sorts_[sort].begin());
+  // The peer sends its newest records first, so their numbers do not tell their age.
+  drop(std::ranges::min(sorts_[sort], {}, [this](std::uint64_t number) {
+    const EventFacts& facts = *events_.at(number).facts;
+    return facts.outage ? facts.outage->sequence : 0;
+  }));
+}
+
+void Timeline::drop(std::uint64_t number) {
+  for (auto& numbers : sorts_) numbers.erase(number);
+  std::erase(records_, &events_.at(number));
+  events_.erase(number);
 }
 
 bool Timeline::has(const ClusterEvent& event) const {
@@ -99,9 +119,8 @@ const ClusterEvent* Timeline::find(std::uint64_t number) const {
 
 std::vector<const OutageRecord*> Timeline::outages() const {
   std::vector<const OutageRecord*> records;
-  for (const auto& [number, event] : events_) {
-    if (event.facts && event.facts->outage) records.push_back(&*event.facts->outage);
-  }
+  records.reserve(records_.size());
+  for (const ClusterEvent* event : records_) records.push_back(&*event->facts->outage);
   return records;
 }
 

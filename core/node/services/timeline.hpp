@@ -17,6 +17,8 @@ namespace duet {
 class Timeline {
  public:
   Timeline() = default;
+  Timeline(const Timeline&) = delete;
+  Timeline& operator=(const Timeline&) = delete;
   /// Continues after the events of earlier incarnations, which are ascending.
   explicit Timeline(std::vector<ClusterEvent> earlier);
   /// Returns the number that it got, to be named as the cause of others.
@@ -27,15 +29,19 @@ class Timeline {
   [[nodiscard]] std::vector<ClusterEvent> after(std::uint64_t number) const;
   /// Null if the event has been dropped. This pointer and those of outages() are valid until the next add().
   [[nodiscard]] const ClusterEvent* find(std::uint64_t number) const;
+  /// An interim record is dropped when the final one comes, unless it tells of a move.
   [[nodiscard]] std::vector<const OutageRecord*> outages() const;
+  [[nodiscard]] std::uint64_t last_number() const { return last_; }
   [[nodiscard]] std::size_t size() const { return events_.size(); }
 
  private:
   void keep(ClusterEvent event);
   void drop_one();
+  void drop(std::uint64_t number);
 
   std::map<std::uint64_t, ClusterEvent> events_;  ///< by number
   std::array<std::set<std::uint64_t>, 6> sorts_;  ///< the numbers, divided by sort
+  std::vector<const ClusterEvent*> records_;      ///< those with an outage, ascending
   std::uint64_t last_ = 0;
 };
 

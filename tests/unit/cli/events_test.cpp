@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // duet events: the last incident as a whole, choice of events, following; `status ID` with its last events.
 #include "cli/commands/diagnosis/moment.hpp"
+#include "core/codec/ipc_codec.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
@@ -224,6 +225,54 @@ TEST_CASE("events: the newest incident comes first, and earlier ones can be list
   CHECK(duet(daemon, "events --incidents -f").code == 64);
 }
 
+TEST_CASE("events: --incident prints one whole, with the steps of both nodes", "[cli][events]") {
+  FakeDaemon daemon = after_fail_over();
+  OutageRecord outage = takeover("hagroup", 3500, OutageRecord::State::served);
+  outage.loss->failed_fencings = 6;
+  outage.failed_starts = 1;
+  outage.waited_ms = 2000;
+  outage.unseen_ms = 3395;
+  outage.services = 130;
+  add_record(daemon, outage);
+  std::optional<Error> refusal;
+  daemon.admind.answer = [&](const SetupRequestBody&, const auto&) {
+    std::vector<ClusterEvent> of_peer = fail_over();
+    of_peer[5].text = "as the peer has it";
+    const Bytes reply = encode(IpcReply{1, EventsReply{of_peer}});
+    SetupResult result;
+    result.error = refusal;
+    result.answer = {reply.begin(), reply.end()};
+    return result;
+  };
+  const std::string text = duet(daemon, GENERATE("events --incident=1", "events --incident=@1789999996")).out;
+  for (const char* words : {"Cause:   fencing: server1 was lost\n", "and 129 more",
+                            "Delayed by 6 failed fencings, 1 failed start, a wait of 2.000s for an administrator",
+                            "For 3.395s of that time", "as seen by server1, the node that was lost:",
+                            "as seen by server4:", "as the peer has it"})
+    CHECK_THAT(text, Contains(words));
+  CHECK_THAT(duet(daemon, "events --incident=1 --output-format=json").out, Contains("as the peer has it"));
+  refusal = Error{Errc::timeout, "it does not answer", "", ""};
+  CHECK_THAT(duet(daemon, "events --incident=1").out, Contains("No steps of server4: it does not answer"));
+  for (const char* which : {"0", "2", "10s"}) CHECK(duet(daemon, std::string{"events --incident="} + which).code == 105);
+  for (const char* wrong : {"soon", "1 -n 3", "1 --incidents"})
+    CHECK(duet(daemon, std::string{"events --incident="} + wrong).code == 64);
+}
+
+TEST_CASE("events: a takeover that was taken back is no move, and a withdrawn outage no incident", "[cli][events]") {
+  FakeDaemon daemon = restored();
+  OutageRecord last = takeover("hagroup", 9000, OutageRecord::State::served);
+  last.sequence = 2;
+  last.to = last.from;
+  last.loss->end = NodeLoss::End::returned;
+  add_record(daemon, last);
+  CHECK_THAT(duet(daemon, "events --incidents").out, Contains("Contact restored after 9") && !Contains("away for"));
+  CHECK_THAT(duet(daemon, "events --output-format=json").out, Contains(R"("moves": [])"));
+  last.sequence = 3;
+  last.is_withdrawn = true;
+  add_record(daemon, last);
+  CHECK(duet(daemon, "events --incidents").out.empty());
+}
+
 TEST_CASE("events: the moves that earlier releases have stored are incidents", "[cli][events]") {
   FakeDaemon daemon = after_fail_over();
   for (const auto& [service, away_ms] : {std::pair{"hagroup", 3500}, std::pair{"office", 3501}}) {
@@ -328,7 +377,7 @@ TEST_CASE("events: the node that was fenced has the same account, at its time, w
   daemon.view.node_name = "server1";
   CHECK_THAT(
       duet(daemon, "events").out,
-      Contains("server4 took, run 'duet events' there.\nService restored after 3.500s") && !Contains("switched off"));
+      Contains("both nodes: duet events --incident=1\nService restored after 3.500s") && !Contains("switched off"));
   const std::string list = duet(daemon, "events -n 9").out;
   CHECK(list.find("moved from") < list.find("commit 8"));
 }

@@ -552,6 +552,7 @@ StreamMessage Generator::stream(std::size_t index) {
                        position(),
                        text(),
                        maybe<RoleStep>([this] { return role_step(); }),
+                       maybe<MoveReason>([this] { return move_record().reason; }),
                        maybe<MoveReason>([this] { return move_record().reason; })};
       break;
     case 6:

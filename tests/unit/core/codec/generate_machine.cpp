@@ -45,7 +45,7 @@ ControlSbd Generator::control_sbd() {
 OutageRecord Generator::outage() {
   const auto reason = [this] { return move_record().reason; };
   const auto loss = [this] {
-    return NodeLoss{name(), pick<CauseKind>(), id(), static_cast<NodeLoss::End>(below(6)), u32(), u32(), flip()};
+    return NodeLoss{name(), pick<CauseKind>(), id(), static_cast<NodeLoss::End>(below(6)), u32(), u32(), flip(), u32()};
   };
   return {u32(),
           reason(),
@@ -60,15 +60,24 @@ OutageRecord Generator::outage() {
           u32(),
           flip(),
           static_cast<OutageRecord::State>(below(4)),
-          u64()};
+          u64(),
+          u32(),
+          u32(),
+          u32(),
+          u32(),
+          u32(),
+          flip()};
 }
 
 MoveRecord Generator::move_record() {
+  const auto fact = [this] {
+    return CauseFact{static_cast<CauseFact::Kind>(below(13)), id(), name(), id(), id(), u32()};
+  };
   return {u64(),  id(),
           node(), name(),
-          name(), {static_cast<MoveCause>(below(5)), id()},
+          name(), {static_cast<MoveCause>(below(5)), id(), list<CauseFact>(2, fact)},
           u32(),  maybe<std::int64_t>([this] { return u32(); }),
-          flip()};
+          flip(), flip()};
 }
 
 ClientList Generator::client_list() {

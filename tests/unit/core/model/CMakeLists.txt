@@ -16,6 +16,7 @@ duet_test(model_test LABEL unit
           state/readiness_test.cpp state/reference_node_test.cpp state/state_check_test.cpp state/state_test.cpp
           validation/option_review_test.cpp validation/validate_clones_test.cpp validation/validate_graph_test.cpp
           validation/validate_objects_test.cpp validation/validate_test.cpp validation/validate_values_test.cpp
-          reports/finding_test.cpp reports/outage_record_test.cpp reports/outcome_text_test.cpp
+          reports/finding_test.cpp reports/outage_record_test.cpp
+          reports/move_record_test.cpp reports/outcome_text_test.cpp
           reports/public_phrases_test.cpp reports/public_text_test.cpp
   DEPENDS model)

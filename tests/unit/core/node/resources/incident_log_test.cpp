@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <random>
 
+#include "core/model/config/temporary_stop.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/core/node/database.hpp"
 #include "tests/unit/core/node/pair.hpp"
@@ -259,7 +260,7 @@ TEST_CASE_METHOD(Moving, "incidents: a failed takeover is down until its service
   lose(active);
   advance(5s);
   const OutageRecord interim = outages(*this, other).at(1);
-  CHECK((interim.state == State::down && interim.loss->end == NodeLoss::End::fenced && !interim.failed_on.empty()));
+  CHECK((interim.state == State::down && interim.loss->end == NodeLoss::End::fenced && interim.failed_starts == 1));
   node(active).always_exit["haproxy start"] = 1;
   node(active).running.clear();
   boot(active, "second boot");
@@ -346,11 +347,7 @@ TEST_CASE_METHOD(Moving, "incidents: a service is down from its first failed che
 TEST_CASE_METHOD(Moving, "incidents: a new or disabled member is none, and a disable ends one", "[node]") {
   change({CreateResource{primitive("late"), GroupPlace{"hagroup", {}, {}}}});
   change({UpdateResource{"late", {}, {{"target-role", "Stopped"}}, {}}});
-  CHECK(outages(*this, other).empty());
-  for (const OutageRecord& open : open_outages(*this, other)) {
-    CAPTURE(open.service, open.cause.text);
-    CHECK_FALSE(runs_on(open.service == "hagroup" ? "haproxy" : open.service));
-  }
+  CHECK((outages(*this, other).empty() && open_outages(*this, other).empty()));
   change({SetNodeAttributes{{n1, n4}, {{"standby", "on"}}}});
   change({UpdateResource{"hagroup", {}, {{"target-role", "Stopped"}}, {}}});
   CHECK(outages(*this, other).back().state == State::stopped);
@@ -367,13 +364,137 @@ TEST_CASE_METHOD(Moving, "incidents: a stop during a maintenance has no known le
 }
 
 TEST_CASE_METHOD(Moving, "incidents: the last node stores its outages before it leaves", "[node]") {
-  step(other, StopWanted{});
-  advance(2s);
-  lose(other, LeaveReason::leave);
+  powered_off.insert(other);
+  lose(other);
+  advance(8s);
   step(active, StopWanted{});
   advance(2s);
   REQUIRE(node(active).stopped);
-  CHECK(outages(*this, active).at(0).state == State::down);
+  const OutageRecord outage = outages(*this, active).at(0);
+  CHECK((outage.state == State::down && outage.cause.text.ends_with("is leaving the cluster")));
+}
+
+TEST_CASE_METHOD(Moving, "incidents: a stop of the whole cluster is none", "[node]") {
+  for (const NodeId id : {n1, n4}) node(id).keeps_events = true;
+  if (GENERATE(false, true)) {
+    step(other, StopWanted{});
+    advance(2s);
+    lose(other, LeaveReason::leave);
+    step(active, StopWanted{});
+  } else {
+    node(active).hanging = {"haproxy stop"};
+    step(active, StopWanted{});
+    advance(200ms);
+    step(other, StopWanted{});
+    advance(200ms);
+    node(active).hanging.clear();
+    let_go(active);
+  }
+  advance(3s);
+  REQUIRE_FALSE(runs_on("VIP"));
+  separate();
+  boot(n1, "cold 1");
+  boot(n4, "cold 4");
+  meet();
+  advance(5s);
+  REQUIRE(runs_on("haproxy"));
+  for (const NodeId teller : {n1, n4}) CHECK(outages(*this, teller).empty());
+}
+
+TEST_CASE_METHOD(Moving, "incidents: a disable or a delete is none, and a restart is one", "[node]") {
+  const Attributes held{{"target-role", "stopped"},
+                        {temporary_stop_name, StopOwner{other, RecordAuthor::of(other, BootId{node(other).boot}).boot, 7, ""}.text()}};
+  node(other).processes.insert(7);
+  SECTION("a disable, also for what needs the resource") {
+    change({UpdateResource{"hagroup", {}, {{"target-role", "Stopped"}}, {}}});
+    REQUIRE_FALSE(runs_on("follower"));
+    CHECK(open_outages(*this, other).empty());
+    change({UpdateResource{"hagroup", {}, {{"target-role", ""}}, {}}});
+    CHECK((runs_on("follower") && outages(*this, other, "follower").empty()));
+  }
+  SECTION("a delete, also of a member") {
+    const ObjectId id = GENERATE("follower", "haproxy");
+    change({DeleteConstraints{{"with"}}, UpdateResource{id, {}, held, {}}});
+    change({DeleteObjects{{id}, false}});
+    CHECK((outages(*this, other).empty() && outages(*this, other, "follower").empty()));
+  }
+  SECTION("a restart") {
+    change({UpdateResource{"follower", {}, held, {}}}, "resource restart");
+    change({UpdateResource{"follower", {}, {{"target-role", ""}, {temporary_stop_name, ""}}, {}}});
+    CHECK_THAT(outages(*this, other, "follower").at(0).cause.text, Catch::StartsWith("after 'resource restart' by"));
+  }
+}
+
+TEST_CASE_METHOD(Moving, "incidents: a long loss stays one, and tells what has delayed its end", "[node]") {
+  fence_works = false;
+  node(active).running.clear();
+  lose(active);
+  advance(60s);
+  const bool is_confirmed = GENERATE(false, true);
+  if (is_confirmed) {
+    ask_for(ConfirmFenced{active});
+  } else {
+    boot(active, "second boot");
+    meet();
+    advance(5s);
+  }
+  const OutageRecord outage = outages(*this, other).back();
+  CAPTURE(outage_text(outage));
+  CHECK((outage.state == State::served && outage.cause.cause == MoveCause::fencing && outage.unseen_ms >= 60'000));
+  CHECK_THAT(loss_text(*outage.loss), Catch::Contains("was lost, and"));
+  CHECK(outage.loss->failed_fencings > 1);
+  CHECK((outage.waited_ms >= 60'000) == is_confirmed);
+}
+
+TEST_CASE_METHOD(Moving, "incidents: a hang is part of the outage", "[node]") {
+  advance(20s);
+  step(active, ExecReplied{Fitness{.hung = {"haproxy"}}});
+  advance(2s);
+  step(active, ExecReplied{Fitness{}});
+  advance(2s);
+  const OutageRecord outage = outages(*this, other).at(0);
+  CHECK((outage.cause.has(CauseFact::Kind::hung) && outage.lasted_ms / 1000 == 8 + 2));
+}
+
+TEST_CASE_METHOD(Moving, "incidents: the cause of a stop is that of the resource which others follow", "[node]") {
+  change({UpdateResource{"hagroup", {}, {{"tracker-up", "weight=0"}}, {}}});
+  for (const NodeId id : {other, active}) {
+    ScriptReport report;
+    report.attributes[node(id).tracked.trackers.at(0).attribute] = "fails: its words";
+    step(id, ExecReplied{report});
+    advance(1s);
+  }
+  const std::vector<OutageRecord> open = open_outages(*this, other);
+  REQUIRE(open.size() == 2);
+  for (const OutageRecord& outage : open) {
+    CHECK_THAT(outage.cause.text, Catch::StartsWith("the tracker up of hagroup fails on"));
+    CHECK(outage.cause.facts.at(0).quotation == "its words");
+  }
+}
+
+TEST_CASE_METHOD(Moving, "incidents: a node that returns amid a failover of many services adds no guess", "[node]") {
+  for (const NodeId id : {n1, n4}) node(id).keeps_events = true;
+  std::vector<ConfigEdit> edits;
+  for (int number = 100; number < 230; ++number) {
+    const ObjectId id = "r" + std::to_string(number);
+    edits.emplace_back(CreateResource{primitive(id), std::nullopt});
+    edits.emplace_back(AddColocation{{id + "-with", id, "hagroup", Score::infinity()}});
+    edits.emplace_back(AddOrder{{.id = id + "-after", .first = "hagroup", .then = id}});
+  }
+  change(edits);
+  REQUIRE(runs_on("r229") == active);
+  node(other).hanging = {"haproxy start"};
+  lose_and_boot(active);
+  node(other).hanging.clear();
+  let_go(other);
+  advance(40s, 500ms);
+  for (const NodeId teller : {n1, n4}) {
+    for (const char* service : {"r100", "r229"}) {
+      const std::vector<OutageRecord> found = outages(*this, teller, service);
+      REQUIRE(found.size() == 1);
+      CHECK((found[0].state == State::served && found[0].loss && found[0].services == 132));
+    }
+  }
 }
 
 TEST_CASE_METHOD(Moving, "incidents: a power cut of both nodes is one, of unknown length", "[node]") {

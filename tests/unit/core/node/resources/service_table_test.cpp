@@ -14,6 +14,9 @@ TEST_CASE("service table: an address needs the clone that it follows, unless tha
   config.colocations = {{"with", "ip", "web-clone", Score::infinity()}};
   CHECK(service_table(config).at("ip").back().primitive.id == "web");
   CHECK(service_table(config).at("web-clone").size() == 1);
+  config.colocations[0].score = Score{20};
+  CHECK(service_table(config).at("ip").size() == 1);
+  config.colocations[0].score = Score::infinity();
   config.clones[0].meta["target-role"] = "Stopped";
   CHECK(service_table(config).at("ip").size() == 1);
   CHECK_FALSE(service_table(config).contains("web-clone"));

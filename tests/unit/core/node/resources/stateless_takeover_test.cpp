@@ -246,6 +246,26 @@ TEST_CASE_METHOD(StatelessBesideClone, "stateless: an address moves beside a clo
   CHECK(changes(active) == Calls{"stop ip"});
 }
 
+TEST_CASE_METHOD(StatelessPair, "stateless: a takeover follows from the loss, and a cut-off node takes it back", "[node]") {
+  node(other).hears_neighbours = false;
+  split(other, 8s);
+  node(other).up = false;
+  pass(8s);
+  node(other).up = true;
+  meet();
+  pass(4s);
+  REQUIRE(runs_on("ip") == active);
+  std::uint64_t loss = 0;
+  std::vector<OutageRecord> records;
+  for (const ClusterEvent& event : node(other).core->events(0)) {
+    if (event.facts->action == EventAction::membership && event.facts->result == EventResult::lost) loss = event.number;
+    if (loss != 0 && event.facts->action == EventAction::start) CHECK(event.cause == loss);
+    if (loss != 0 && event.facts->outage && event.subject == "web") records.push_back(*event.facts->outage);
+  }
+  REQUIRE(records.size() == 2);
+  CHECK((records[1].replaces(records[0]) && records[1].was_out_of_contact()));
+}
+
 TEST_CASE_METHOD(StatelessPair, "stateless: the records say that the service did not wait", "[node][S26]") {
   lose(active);
   pass(5s);

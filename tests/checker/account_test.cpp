@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+// S27: true records pass, and each kind of untruth is caught, also just outside the exemptions.
+#include <map>
+
+#include "core/base/format.hpp"
+#include "tests/catch.hpp"
+#include "tests/checker/trace_script.hpp"
+
+namespace duet::checker {
+
+namespace {
+
+/// The service r has served on n1 since 5 s, both nodes tick until 99 s, and all is judged at 100 s.
+bool is_untrue(std::multimap<int, std::string> lines, const std::string& rest = "") {
+  std::string script = both_up + R"(
+    4 n1/a join member=1 member_boot=a step=joined
+    4 n2/b join member=1 member_boot=a step=joined
+    4 n2/b join member=2 member_boot=b step=joined
+    4 -- account what=services services=r>r,;q>q,;
+    5 n1/a truth_up resource=r
+    5 n1/a op_end resource=r action=start status=done rc=0
+  )";
+  for (int second = 5; second < 100; ++second) {
+    for (const char* node : {"n1/a", "n2/b"})
+      lines.emplace(second, formatted("{} digest place={} digest=1", node, second));
+  }
+  for (const auto& [second, line] : lines) script += formatted("{} {}\n", second, line);
+  return violates("S27", script + "100 -- account what=rest " + rest + "\n");
+}
+
+std::pair<const int, std::string> record_line(const std::string& keys) {
+  return {60, "n1/a account what=record service=r state=served " + keys};
+}
+
+/// Down from 30 to 40 s.
+std::multimap<int, std::string> crash_of_r(std::multimap<int, std::string> more) {
+  more.insert({{30, "n1/a truth_down resource=r"},
+               {30, "n1/a op_end resource=r action=monitor status=done rc=7"},
+               {40, "n1/a truth_up resource=r"},
+               {40, "n1/a op_end resource=r action=start status=done rc=0"}});
+  return more;
+}
+
+}  // namespace
+
+TEST_CASE("account: an outage that never was is caught, unless the record admits its doubt", "[checker][S27]") {
+  const auto phantom = record_line("down_ms=30000 lasted_ms=12000");
+  CHECK(is_untrue({phantom}));
+  CHECK_FALSE(is_untrue({record_line("down_ms=30000 lasted_ms=12000 unseen_ms=12000")}));
+  CHECK_FALSE(is_untrue({phantom, {70, "n1/a account what=record service=r state=withdrawn down_ms=30000"}}));
+  CHECK(is_untrue(
+      {{100, "n1/a account what=record service=r state=down down_ms=30000 lasted_ms=70000 unseen_ms=70000"}}));
+  CHECK_FALSE(is_untrue({phantom, {20, "-- fault fault=clock-step target=n1"}}));
+  CHECK_FALSE(is_untrue({phantom, {50, "-- account what=services services=r>r,q,;"}}));
+  CHECK(is_untrue({phantom, {53, "-- account what=services services=r>r,q,;"}}));
+  CHECK_FALSE(is_untrue({phantom, {40, "n2/b evidence evidence_kind=E6 target=1 target_boot=a"}}));
+  CHECK(is_untrue({phantom, {43, "n2/b evidence evidence_kind=E6 target=1 target_boot=a"}}));
+}
+
+TEST_CASE("account: a real outage needs a record with its length and cause", "[checker][S27]") {
+  CHECK_FALSE(is_untrue(crash_of_r({record_line("down_ms=30000 lasted_ms=10000 cause=failure")})));
+  CHECK(is_untrue(crash_of_r({})));
+  for (const char* keys :
+       {"down_ms=30000 lasted_ms=9000 cause=failure", "down_ms=30000 lasted_ms=11000 cause=failure",
+        "down_ms=30000 lasted_ms=10000 cause=rule", "down_ms=30000 lasted_ms=10000 cause=failure unseen_ms=9000"}) {
+    CAPTURE(keys);
+    CHECK(is_untrue(crash_of_r({record_line(keys)})));
+  }
+  CHECK(is_untrue(crash_of_r({record_line("down_ms=30000 lasted_ms=10000 cause=failure"),
+                              {35, "n1/a op_end resource=r action=start status=done rc=1"}})));
+}
+
+TEST_CASE("account: a record may be missing only if each witness has ended before it was safe", "[checker][S27]") {
+  const auto ends = [](int second, const char* node) {
+    return std::pair<const int, std::string>{second, formatted("{} proc_exit process=duetd", node)};
+  };
+  CHECK_FALSE(is_untrue(crash_of_r({ends(47, "n1/a"), ends(47, "n2/b")})));
+  CHECK(is_untrue(crash_of_r({ends(47, "n1/a"), ends(49, "n2/b")})));
+}
+
+TEST_CASE("account: the nodes tell the same, unless a heartbeat was damaged since the join", "[checker][S27]") {
+  const std::pair<const int, std::string> damage{20, "n1/a msg_reject unreadable=yes from=2"};
+  CHECK(is_untrue({}, "difference=some"));
+  CHECK_FALSE(is_untrue({damage}, "difference=some"));
+  CHECK(is_untrue({damage, {30, "n1/a join member=2 member_boot=b step=joined"}}, "difference=some"));
+}
+
+}  // namespace duet::checker

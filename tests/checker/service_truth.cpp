@@ -1,0 +1,233 @@
+// SPDX-License-Identifier: Apache-2.0
+// See service_truth.hpp.
+#include "tests/checker/service_truth.hpp"
+
+#include <algorithm>
+#include <ranges>
+
+namespace duet::checker {
+
+namespace {
+
+using OutageKind = TrueOutage::Beginning::Kind;
+
+constexpr Duration tick_gap_max = 1250ms;
+constexpr Duration witness_learns_within = 3s;  ///< that a service serves
+constexpr Duration record_is_safe_after = 8s;   ///< the wait for the peer's record, and the sync of the event file
+constexpr Duration stimulus_acts_within = 2s;
+constexpr Duration stimulus_lingers = 20s;
+
+}  // namespace
+
+void Spans::add(Duration from, Duration to) {
+  auto first = std::ranges::lower_bound(spans_, from, {}, &std::pair<Duration, Duration>::second);
+  auto last = first;
+  for (; last != spans_.end() && last->first <= to; ++last) {
+    from = std::min(from, last->first);
+    to = std::max(to, last->second);
+  }
+  spans_.emplace(spans_.erase(first, last), from, to);
+}
+
+Duration Spans::within(Duration from, Duration to) const {
+  Duration sum{0};
+  for (const auto& [begin, end] : spans_) sum += std::max(std::min(end, to) - std::max(begin, from), Duration{0});
+  return sum;
+}
+
+bool Spans::touches(Duration from, Duration to) const {
+  const auto first = std::ranges::lower_bound(spans_, from, {}, &std::pair<Duration, Duration>::second);
+  return first != spans_.end() && first->first <= to;
+}
+
+void ServiceTruth::on(Duration now, const TraceEvent& event) {
+  const NodeNumber node = event.node;
+  switch (event.kind) {
+    case TraceKind::digest:
+      return on_tick(now, node);
+    case TraceKind::account:
+      if (event.get("what") == "services") define(now, event);
+      if (event.get("what") == "rest") misled_since_.reset();
+      return;
+    case TraceKind::fault:
+      return on_fault(now, event);
+    case TraceKind::admin_req:
+      return on_stimulus(now, "command");
+    case TraceKind::join:
+      apart_.add(now, now);
+      return on_stimulus(now, "");
+    case TraceKind::commit_durable:
+      if (model_.node(node).disk.overridden) misled_since_ = misled_since_.value_or(now);
+      return;
+    case TraceKind::evidence: {
+      const bool is_proof = event.get("evidence_kind") == "E3" || event.get("evidence_kind") == "E6";
+      const auto target = static_cast<NodeNumber>(number(event, "target"));
+      if (is_proof && !model_.is_over(target, std::string{event.get("target_boot")}))
+        misled_since_ = misled_since_.value_or(now);
+      return;
+    }
+    case TraceKind::fence_done:
+      for (TrueService& service : services_ | std::views::values) {
+        if (event.get("result") == "failed" && !service.outages.empty() && !service.outages.back().to)
+          service.outages.back().fencing_failed = true;
+      }
+      return;
+    case TraceKind::proc_start:
+    case TraceKind::proc_exit:
+      apart_.add(now, now);
+      if (event.get("process") == "duet-execd") lacks_executor_.at(node) = event.kind == TraceKind::proc_exit;
+      if (event.get("process") == "duetd") dismiss_witness(now, node);
+      return;
+    case TraceKind::power_off:
+      dismiss_witness(now, node);
+      std::erase_if(trusted_, [node](const Place& place) { return place.second == node; });
+      return refresh(now,
+                     {event.get("why").starts_with("fenced") ? OutageKind::fenced : OutageKind::power_loss, node, now});
+    case TraceKind::pause:
+      dismiss_witness(now, node);
+      return refresh(now, {});
+    case TraceKind::op_begin:
+    case TraceKind::op_end:
+      return on_operation(now, event);
+    case TraceKind::resume:
+    case TraceKind::truth_up:
+    case TraceKind::truth_down:
+      return refresh(now, {});
+    default:
+      return;
+  }
+}
+
+void ServiceTruth::define(Duration now, const TraceEvent& event) {
+  close_spans(now);
+  std::map<std::string, std::vector<std::string>> wanted;
+  for (const std::string& one : split(event.get("services"), ';'))
+    wanted[one.substr(0, one.find('>'))] = split(one.substr(one.find('>') + 1), ',');
+  for (const std::string& name : wanted | std::views::keys) services_.try_emplace(name);
+  const auto lists = [&](const char* key, const std::string& name) {
+    return std::ranges::contains(split(event.get(key), ','), name);
+  };
+  for (auto& [name, service] : services_) {
+    const bool is_disabled = lists("disabled", name);
+    service.is_tolerant = lists("tolerant", name);
+    if (wanted[name] == service.members && is_disabled == service.is_disabled) continue;
+    service.members = wanted[name];
+    service.is_disabled = is_disabled;
+    service.redefined.add(now, now);
+    service.witnesses.reset();
+    if (!service.outages.empty() && !service.outages.back().to) service.outages.pop_back();
+  }
+  refresh(now, {});
+}
+
+void ServiceTruth::close_spans(Duration now) {
+  for (TrueService& service : services_ | std::views::values) {
+    if (service.sound_since) service.sound.add(*service.sound_since, now);
+    if (service.is_disabled) service.disabled.add(closed_, now);
+  }
+  if (misled_since_) misled_.add(*misled_since_, now);
+  closed_ = now;
+}
+
+bool ServiceTruth::was_any_disabled(Duration from, Duration to) const {
+  return std::ranges::any_of(services_, [&](const auto& one) { return one.second.disabled.touches(from, to); });
+}
+
+void ServiceTruth::on_tick(Duration now, NodeNumber node) {
+  const Duration last = std::min(ticked_[1], ticked_[2]);
+  ticked_.at(node) = now;
+  const bool are_joined = model_.node(1).joined.size() == 2 && model_.node(2).joined.size() == 2;
+  if (now - last > tick_gap_max || !are_joined || lacks_executor_[1] || lacks_executor_[2]) apart_.add(last, now);
+  if (!was_whole(now - witness_learns_within, now)) return;
+  for (TrueService& service : services_ | std::views::values) {
+    const bool is_known = service.sound_since && now - *service.sound_since >= witness_learns_within;
+    if (is_known && !service.is_disabled && !service.is_tolerant) service.witnesses.set(1).set(2);
+  }
+}
+
+void ServiceTruth::on_fault(Duration now, const TraceEvent& event) {
+  const std::string_view fault = event.get("fault");
+  const bool leaves = fault == "stop-duetd" || fault == "shutdown" || event.get("target").starts_with("L11");
+  if (fault != "phase" || leaves) on_stimulus(now, leaves ? "reboot" : "");
+  if (fault != "phase") slowed_.add(now, fault_end(now, event));
+  if (fault == "stall-duetd") dismiss_witness(now, event.get("target") == "n2" ? 2 : 1);
+}
+
+void ServiceTruth::on_stimulus(Duration now, std::string_view cause) {
+  if (cause != stimulus_) other_stimulus_at_ = stimulus_at_;
+  stimulus_ = cause;
+  stimulus_at_ = now;
+}
+
+void ServiceTruth::on_operation(Duration now, const TraceEvent& event) {
+  const std::string_view action = event.get("action");
+  const std::string_view code = event.get("status") == "done" ? event.get("rc") : "";
+  const bool begins = event.kind == TraceKind::op_begin;
+  const bool is_void = event.get("status") == "cancelled" || event.get("status") == "voided";
+  if (action == "notify" || is_void || (begins && action != "stop" && action != "demote" && action != "migrate_to"))
+    return;
+  const Place place{event.get("resource"), event.node};
+  const Place role{promoted_role(place.first), event.node};
+  const bool is_good = code == "0" || code == "8" || (action == "reload" && code == "3");
+  if (begins || !is_good) {
+    trusted_.erase(role);
+    if (!begins || action != "demote") trusted_.erase(place);
+  } else if (action == "monitor") {
+    if (code == "8" || trusted_.erase(role) == 0) return;
+  } else if (acquires(event) || action == "probe") {
+    trusted_.insert(place);
+    if (action == "promote" || code == "8") trusted_.insert(role);
+    if (action == "probe" && code == "0") trusted_.erase(role);
+  }
+  const bool has_failed = !begins && (!is_good || action == "monitor") && !(action == "probe" && code == "7");
+  if (has_failed) on_stimulus(now, "failure");
+  for (TrueService& service : services_ | std::views::values) {
+    const bool is_own = std::ranges::contains(service.members, place.first);
+    if (has_failed && action == "start" && is_own && !service.outages.empty() && !service.outages.back().to)
+      service.outages.back().start_failed = true;
+  }
+  const bool is_clear = now - stimulus_at_ <= stimulus_acts_within && now - other_stimulus_at_ > stimulus_lingers;
+  refresh(now, {begins ? OutageKind::stop : OutageKind::failure, event.node, now, is_clear ? stimulus_ : ""});
+}
+
+void ServiceTruth::dismiss_witness(Duration now, NodeNumber node) {
+  for (TrueService& service : services_ | std::views::values) {
+    service.witnesses.reset(node);
+    for (TrueOutage& outage : service.outages) {
+      if (!outage.to || now < *outage.to + record_is_safe_after) outage.witnesses.reset(node);
+    }
+  }
+}
+
+void ServiceTruth::refresh(Duration now, const TrueOutage::Beginning& last) {
+  for (TrueService& service : services_ | std::views::values) refresh(now, last, service);
+}
+
+void ServiceTruth::refresh(Duration now, const TrueOutage::Beginning& last, TrueService& service) const {
+  bool runs = false;
+  bool is_believed = false;
+  bool is_sound = false;
+  for (const NodeNumber node : {1U, 2U}) {
+    const auto all_in = [&](const std::set<Place>& places) {
+      return !service.members.empty() && std::ranges::all_of(service.members, [&](const std::string& id) {
+        return places.contains({id, node});
+      });
+    };
+    const bool is_up = all_in(model_.up());
+    const bool is_trusted = all_in(trusted_);
+    runs = runs || is_up;
+    is_believed = is_believed || is_trusted;
+    is_sound = is_sound || (is_up && is_trusted && !model_.node(node).paused);
+  }
+  if (service.sound_since && !is_sound) service.sound.add(*std::exchange(service.sound_since, std::nullopt), now);
+  if (is_sound) service.sound_since = service.sound_since.value_or(now);
+  service.doubted = is_believed ? std::nullopt : std::optional{service.doubted.value_or(last)};
+  const bool is_out = !runs && !is_believed;
+  if (!service.outages.empty() && !service.outages.back().to) {
+    if (!is_out) service.outages.back().to = now;
+  } else if (is_out && service.witnesses.any()) {
+    service.outages.push_back({*service.doubted, now, {}, std::exchange(service.witnesses, {})});
+  }
+}
+
+}  // namespace duet::checker

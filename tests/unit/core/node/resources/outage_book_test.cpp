@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+// Which records are kept, and which a node ignores.
+#include "core/node/resources/outage_book.hpp"
+
+#include "tests/unit/core/node/rig.hpp"
+
+namespace duet::test {
+
+namespace {
+
+struct BookRig : Rig {
+  node::OutageBook book{services, base.heartbeat};
+  OutageRecord interim{.cause = MoveReason::of(MoveCause::failure, {{CauseFact::Kind::mute, "R", "n4"}}),
+                       .author = n4,
+                       .service = "R",
+                       .from = "n4",
+                       .down_ms = 5000,
+                       .sequence = 7};
+  std::size_t kept() { return services.events.outages().size(); }
+};
+
+}  // namespace
+
+TEST_CASE_METHOD(BookRig, "outage book: a final record replaces the interim one, in either order", "[node]") {
+  OutageRecord last = interim;
+  last.state = OutageRecord::State::served;
+  last.sequence = 8;
+  book.receive(GENERATE(false, true) ? std::vector{interim, last} : std::vector{last, interim});
+  REQUIRE(kept() == 1);
+  CHECK(services.events.outages().front()->sequence == 8);
+  CHECK(book.unfinished("R") == nullptr);
+}
+
+TEST_CASE_METHOD(BookRig, "outage book: a record that 0.6.0 relays without its facts is no new one", "[node]") {
+  book.receive({interim});
+  interim.cause.facts.clear();
+  book.receive({interim});
+  CHECK(kept() == 1);
+}
+
+TEST_CASE_METHOD(BookRig, "outage book: only what was written is withdrawn", "[node]") {
+  book.withdraw(interim);
+  CHECK(kept() == 0);
+  book.receive({interim});
+  book.withdraw(interim);
+  REQUIRE(kept() == 1);
+  CHECK(services.events.outages().front()->is_withdrawn);
+  CHECK(book.unfinished("R") == nullptr);
+}
+
+}  // namespace duet::test
