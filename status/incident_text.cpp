@@ -103,7 +103,7 @@ std::string doubt_lines(const Incident& incident) {
   constexpr std::int64_t notable_ms = 1000;
   std::string text;
   if (const auto unseen = most(incident, &OutageRecord::unseen_ms); unseen >= notable_ms)
-    text += formatted("  For {} of that time a node was out of sight, and may have served.\n", seconds_text(unseen));
+    text += formatted("  For {} of that time Duet could not see whether clients were served.\n", seconds_text(unseen));
   if (incident.began_unseen()) return text + "  No duetd has seen the beginning.\n";
   if (const auto earlier = most(incident, &OutageRecord::earlier_ms); earlier >= notable_ms)
     text += formatted("  It may have begun up to {} earlier, while no news got through.\n", seconds_text(earlier));

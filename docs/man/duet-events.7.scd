@@ -80,8 +80,8 @@ It is found stopped, as after a maintenance or a power cut of both nodes
 - A first start is no outage. Neither is a disable, also for the services that need the disabled one, nor a delete or
   a stop of the cluster on both nodes. A planned move and a restart are. A live migration has an outage of 0 s.
 - Duet does not notice a stall that is shorter than the detection time.
-- A record says what its node could not see. *unseen\_ms* in the JSON is the time for which a node was out of sight,
-  and may have served, as from a loss until the fencing. Above 10 s, the text says "away for up to".
+- A record says what its node could not see. *unseen\_ms* in the JSON is the time in which the service may have
+  served: from a loss until the fencing, or from an error until the stop. Above 10 s, the text says "away for up to".
 - A lost node may return without a reboot. Its services are then reported as _out of contact_: Duet cannot tell
   whether clients reached them. That also replaces the record of a stateless takeover, if the node that took over
   gives its copy up at the join.

@@ -107,7 +107,7 @@ class Account final : public Checker {
     const bool may_be_wanted =
         outage.beginning.kind == TrueOutage::Beginning::Kind::stop &&
         (truth_.was_any_disabled(began - redefinition_takes, to) || !truth_.was_whole(began, to));
-    if (outage.witnesses.none() || is_exempt(service, began, to)) return;
+    if (outage.witnesses.none() || to == outage.from || is_exempt(service, began, to)) return;
     const Duration slack = tolerance(began, to);
     Spans told;
     std::vector<const Claim*> its;
@@ -142,7 +142,7 @@ class Account final : public Checker {
       return any([&](const Claim& one) { return number(one.record, key) > 0; });
     };
     const bool began_calmly = truth_.was_calm(how.at - rough_tolerance, how.at - tick_interval_gap);
-    if (how.kind == Kind::power_loss || how.kind == Kind::fenced) {
+    if (how.kind == Kind::power_loss || how.kind == Kind::switched_off) {
       if (!any_has("lost", std::to_string(how.node))) return "no record names the node that went off";
       if (outage.fencing_failed && !any_counts("failed_fencings")) return "no record tells of the failed fencing";
       const bool is_long = to - how.at > 30s;
@@ -154,8 +154,12 @@ class Account final : public Checker {
     const std::string cause = how.kind == Kind::failure ? "failure" : how.cause;
     if (!cause.empty() && !any_has("cause", cause)) return "its cause was: " + cause;
     if (outage.start_failed && !any_counts("failed_starts")) return "no record tells of the failed start";
-    const auto is_sure = [&](const Claim& one) { return one.span("unseen_ms") < rough_tolerance; };
-    return !truth_.was_calm(how.at, to) || any(is_sure) ? "" : "the record has a doubt without a reason";
+    const auto is_sure = [&](const Claim& one) {
+      return one.span("unseen_ms") < rough_tolerance || one.from < how.at - rough_tolerance;
+    };
+    return !truth_.was_calm(how.at, to) || outage.has_failure || any(is_sure)
+               ? ""
+               : "the record has a doubt without a reason";
   }
 
   static constexpr Duration tick_interval_gap = 1250ms;  ///< the last tick before a power loss may be so old

@@ -78,11 +78,17 @@ void ServiceTruth::on(Duration now, const TraceEvent& event) {
       if (event.get("process") == "duet-execd") lacks_executor_.at(node) = event.kind == TraceKind::proc_exit;
       if (event.get("process") == "duetd") dismiss_witness(now, node);
       return;
-    case TraceKind::power_off:
+    case TraceKind::exec_end:  // a recurring monitor has no op_end
+      if (event.get("action") == "monitor" && event.get("status") != "cancelled" &&
+          (event.get("status") != "done" || (event.get("rc") != "0" && event.get("rc") != "8")))
+        on_stimulus(now, "failure");
+      return;
+    case TraceKind::power_off: {
+      const bool is_ordered = event.get("why").starts_with("fenced") || event.get("why") == "shutdown";
       dismiss_witness(now, node);
       std::erase_if(trusted_, [node](const Place& place) { return place.second == node; });
-      return refresh(now,
-                     {event.get("why").starts_with("fenced") ? OutageKind::fenced : OutageKind::power_loss, node, now});
+      return refresh(now, {is_ordered ? OutageKind::switched_off : OutageKind::power_loss, node, now});
+    }
     case TraceKind::pause:
       dismiss_witness(now, node);
       return refresh(now, {});
@@ -91,7 +97,11 @@ void ServiceTruth::on(Duration now, const TraceEvent& event) {
       return on_operation(now, event);
     case TraceKind::resume:
     case TraceKind::truth_up:
+      return refresh(now, {});
     case TraceKind::truth_down:
+      // Its monitor finds it running, so only this shows that an instance has lost its role by itself.
+      if (event.get("resource").contains(':') && trusted_.contains({std::string{event.get("resource")}, node}))
+        on_stimulus(now, "");
       return refresh(now, {});
     default:
       return;
@@ -169,6 +179,7 @@ void ServiceTruth::on_operation(Duration now, const TraceEvent& event) {
   const Place place{event.get("resource"), event.node};
   const Place role{promoted_role(place.first), event.node};
   const bool is_good = code == "0" || code == "8" || (action == "reload" && code == "3");
+  const bool finds_nothing_new = action == "probe" && code == "7" && !trusted_.contains(place);
   if (begins || !is_good) {
     trusted_.erase(role);
     if (!begins || action != "demote") trusted_.erase(place);
@@ -179,12 +190,13 @@ void ServiceTruth::on_operation(Duration now, const TraceEvent& event) {
     if (action == "promote" || code == "8") trusted_.insert(role);
     if (action == "probe" && code == "0") trusted_.erase(role);
   }
-  const bool has_failed = !begins && (!is_good || action == "monitor") && !(action == "probe" && code == "7");
+  const bool has_failed = !begins && (!is_good || action == "monitor") && !finds_nothing_new;
   if (has_failed) on_stimulus(now, "failure");
   for (TrueService& service : services_ | std::views::values) {
     const bool is_own = std::ranges::contains(service.members, place.first);
-    if (has_failed && action == "start" && is_own && !service.outages.empty() && !service.outages.back().to)
-      service.outages.back().start_failed = true;
+    if (!has_failed || service.outages.empty() || service.outages.back().to) continue;
+    service.outages.back().has_failure = true;
+    if (action == "start" && is_own) service.outages.back().start_failed = true;
   }
   const bool is_clear = now - stimulus_at_ <= stimulus_acts_within && now - other_stimulus_at_ > stimulus_lingers;
   refresh(now, {begins ? OutageKind::stop : OutageKind::failure, event.node, now, is_clear ? stimulus_ : ""});

@@ -29,7 +29,7 @@ class Spans {
 struct TrueOutage {
   /// What has first ended Duet's belief in the service.
   struct Beginning {
-    enum class Kind : std::uint8_t { power_loss, fenced, failure, stop };
+    enum class Kind : std::uint8_t { power_loss, switched_off, failure, stop };
     Kind kind{};
     NodeNumber node = 0;
     Duration at{0};
@@ -40,6 +40,7 @@ struct TrueOutage {
   std::optional<Duration> to = {};
   std::bitset<3> witnesses = {};  ///< by number: the duetd that had seen it serve, and has run without a pause since
   bool start_failed = false;
+  bool has_failure = false;  ///< of any operation
   bool fencing_failed = false;
 };
 

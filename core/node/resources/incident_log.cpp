@@ -9,6 +9,7 @@
 #include "core/base/mutant.hpp"
 #include "core/model/config/clone.hpp"
 #include "core/model/config/members.hpp"
+#include "core/model/config/ties.hpp"
 #include "core/model/options/service_check.hpp"
 #include "core/model/state/lost_carrier.hpp"
 #include "core/model/state/move.hpp"
@@ -227,6 +228,12 @@ void IncidentLog::add_lost_services(NodeId peer, bool is_down) {
     track.node = peer;
     begin(service, track, *loss_origin_, since);
     track.open->is_of_loss = true;
+    if (loss_->silent_since) continue;
+    // Its duetd may have left long ago, and then nobody has seen its machine go.
+    OutageRecord& outage = track.open->record;
+    outage.began_unseen = outage.began_unseen || !loss_->power_off_sent;
+    const Instant heard = std::max(peer_.last_heard(peer).value_or(since), track.restored);
+    if (since - heard > heartbeat_overdue) outage.earlier_ms = span_ms(heard, since);
   }
 }
 
@@ -247,6 +254,8 @@ void IncidentLog::end_loss() {
       const bool was_leaving = open.record.move && open.record.from == loss.record.node;
       open.record.move = was_leaving ? open.record.move->followed_by({end_of(loss.record, Fact::then)})
                                      : MoveReason::of(loss.cause(), {end_of(loss.record)});
+      // What has to restart for this service belongs to the same incident.
+      open.origin.trigger = events_.trigger_of(services_->at(service).front().primitive.id);
       note(track);  // no other duetd knows of this outage
     } else if (!loss.silent_since || open.since < *loss.silent_since) {
       open.record.loss.reset();
@@ -333,10 +342,18 @@ void IncidentLog::follow_service(const ObjectId& service, const Members& members
 void IncidentLog::count_unseen(const Members& members, Open& open) const {
   if (!open.is_sure || deafness_.until > open.looked) open.unseen += now() - open.looked;
   open.looked = now();
-  const auto peer = config_.peer();
-  const std::optional<Evidence>& evidence = state_.node(peer.value_or(self())).evidence;
-  open.is_sure = (is_down_everywhere(members) && !(evidence && evidence->kind == EvidenceKind::fencing_disabled)) ||
-                 mutant::active("IL1");
+  const auto is_certainly_down = [&](const Node& node) {
+    const std::optional<Evidence>& evidence = state_.node(node.id).evidence;
+    // Evidence says nothing about the next boot, which may start a stateless service alone.
+    if (evidence && (evidence->kind == EvidenceKind::fencing_disabled || members.front().is_stateless)) return false;
+    return std::ranges::any_of(members, [&](const ServiceMember& member) {
+      // What has failed may still run, and serve, until it is stopped.
+      const ResourceOnNode* on = state_.find(member.primitive.id, node.id);
+      const bool may_serve = on != nullptr && on->activity == Activity::failed && !on->pending;
+      return state_of(member, node.id) >= MemberState::mute && !may_serve;
+    });
+  };
+  open.is_sure = std::ranges::all_of(config_.effective().nodes, is_certainly_down) || mutant::active("IL1");
 }
 
 void IncidentLog::follow_serving(const Members& members, Track& track, NodeId node) {
@@ -404,12 +421,17 @@ void IncidentLog::look_for_outage(const ObjectId& service, const Members& member
       track = {.restored = track.restored, .is_resting = true};
       return;
     }
-    const auto shared = state == MemberState::down ? shared_origin(id, track) : std::nullopt;
+    auto shared = state == MemberState::down ? shared_origin(id, track) : std::nullopt;
+    // The command that has made a probe find a stopped resource may have moved an unrelated one.
+    if (is_ordered && shared && shared->cause.has(Fact::found_stopped) &&
+        !related_primitives(config_.effective(), {id}).contains(shared->cause.facts.front().resource))
+      shared.reset();
     last_origin_ = shared ? *shared : new_origin(member, state, track, is_ordered ? order : nullptr);
     begin(service, track, *last_origin_, shared ? now() : last_origin_->began);
     Open& open = *track.open;
     const ResourceOnNode* on = state_.find(id, *track.node);
     open.is_ordered = on != nullptr && on->pending && on->activity == Activity::running && state == MemberState::down;
+    if (open.is_ordered) open.record.began_unseen = false;
     open.unseen = {};  // the time that it takes to notice a failure is certain
     if (now() - deafness_.until <= heartbeat_overdue)
       open.record.earlier_ms = span_ms(std::max(deafness_.from, track.restored), open.since);
@@ -607,7 +629,8 @@ void IncidentLog::ended(NodeId node, const OpResult& result) {
   open.idle_since = now();
   if (!activates(result.action)) return;
   open.started_on = node;
-  open.worked_until = node == self() ? std::optional{instant_of(result.outcome.unix_ms)} : std::nullopt;
+  const bool has_own_time = node == self() && result.outcome.unix_ms != 0;
+  open.worked_until = has_own_time ? std::optional{instant_of(result.outcome.unix_ms)} : std::nullopt;
   if (status == OpStatus::cancelled || (status == OpStatus::done && result.outcome.exit_code == 0)) return;
   open.is_migration = false;
   if (!acquires(result.action) || track.node != node) return;

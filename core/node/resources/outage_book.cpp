@@ -15,10 +15,10 @@ namespace {
 /// The peer's record comes with its next heartbeat, unless that node has not seen the outage.
 constexpr Duration record_wait = 1500ms;
 
-/// A peer of 0.6.0 relays a record without the fields that it does not know.
+/// A peer of 0.6.0 relays a record without the fields that it does not know. After a power cut a sequence may repeat.
 bool is_same_record(const OutageRecord& one, const OutageRecord& other) {
   return one.sequence == other.sequence && one.author == other.author && one.down_ms == other.down_ms &&
-         one.service == other.service;
+         one.lasted_ms == other.lasted_ms && one.state == other.state && one.service == other.service;
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include "core/health/serving.hpp"
 #include "core/model/config/clone.hpp"
 #include "core/model/config/members.hpp"
+#include "core/model/config/stateless.hpp"
 #include "core/model/config/temporary_stop.hpp"
 #include "core/policy/check_state.hpp"
 
@@ -42,6 +43,11 @@ ServiceTable service_table(const ClusterConfig& config) {
     if (!table.contains(service)) table[service] = enabled_members(config, cluster, service, held.contains(service));
   }
   std::erase_if(table, [](const auto& service) { return service.second.empty(); });
+  for (const ObjectId& id : stateless_primitives(config)) {
+    const auto listed = table.find(outermost(config, id));
+    if (listed == table.end()) continue;
+    for (ServiceMember& member : listed->second) member.is_stateless = true;
+  }
   for (const Clone& clone : config.clones) {
     const auto followed = table.find(clone.id);
     if (followed == table.end()) continue;

@@ -12,7 +12,8 @@ namespace duet::node {
 
 struct ServiceMember {
   Primitive primitive;
-  bool promoted = false;  ///< it serves only in the promoted role
+  bool promoted = false;      ///< it serves only in the promoted role
+  bool is_stateless = false;  ///< a node that boots alone may start it
 };
 /// By service, what its clients need: its enabled members in their order, then the clones that it follows. A disabled
 /// service is not listed, but one that a command has stopped for a while is.
