@@ -17,8 +17,9 @@ namespace duet {
 class Timeline {
  public:
   Timeline() = default;
-  Timeline(const Timeline&) = delete;
-  Timeline& operator=(const Timeline&) = delete;
+  // A copy's `records_` would point into the original.
+  Timeline(Timeline&&) = default;
+  Timeline& operator=(Timeline&&) = default;
   /// Continues after the events of earlier incarnations, which are ascending.
   explicit Timeline(std::vector<ClusterEvent> earlier);
   /// Returns the number that it got, to be named as the cause of others.

@@ -288,3 +288,28 @@ def test_history_outlasts_a_power_cut(c):
     for name in c.nodes:
         history = c.duet(name, "stonith history").stdout
         expect(re.findall(r"of (\w+) by .* successful", history) == list(c.nodes), f"{name}: {history}")
+
+
+def test_one_incident_whole(c):
+    """A delete and a stop of the whole cluster are no incidents. A failover is printed with both nodes' steps."""
+    def incidents(name):
+        return [one["text"] for one in json.loads(c.duet(name, "events --output-format=json").stdout)["incidents"]]
+
+    c.ready("server1")
+    c.pair()
+    c.server1.crash()
+    c.wait_served("server4", 60)
+    c.wait_online(60)
+    c.wait_settled(60)
+    before = incidents("server4")
+    _says("the account", c.duet("server1", "events --incident=1").stdout, f"Summary: {FENCED}",
+          r"Steps as seen by server4: .* fenced: verified off .* haproxy started")
+    c.duet("server1", "resource create brief ocf:heartbeat:Dummy --wait=30")
+    c.duet("server1", "resource delete brief --yes")
+    c.duet("server1", "cluster stop --all")
+    c.duet("server1", "cluster start --all")
+    c.wait_online(60)
+    c.wait_settled(60)
+    time.sleep(3)  # a node writes an awaited record after 1.5 s
+    for name in c.nodes:
+        expect(incidents(name)[:1] == before[:1], f"{name} has {incidents(name)[:3]} after {before[:1]}")
