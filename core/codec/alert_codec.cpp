@@ -32,7 +32,7 @@ DUET_MESSAGE(AlertRequest) {
 
 DUET_MESSAGE(AlertResult) {
   DUET_FIELD(destination, as::or_empty(as::id));
-  DUET_FIELD(error, as::Text{limits::reason_length});
+  DUET_SENTENCE(error, as::Text{limits::reason_length});
 }
 
 DUET_MESSAGE(AlertReply) {

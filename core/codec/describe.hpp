@@ -170,6 +170,18 @@ inline constexpr std::monostate unchecked;
   } while (false)
 #define DUET_FIELD_AS(proto, member, ...) DUET_NAMED_FIELD(proto, #proto, member, __VA_ARGS__)
 #define DUET_FIELD(member, ...) DUET_NAMED_FIELD(member, #member, value.member, __VA_ARGS__)
+/// A Sentence, whose public form is in MEMBER_wording. The format is an as::Text.
+#define DUET_SENTENCE(member, ...)                                                                   \
+  do {                                                                                               \
+    DUET_FIELD(member, __VA_ARGS__);                                                                 \
+    if constexpr (pass == Pass::put) {                                                               \
+      if (!value.member.empty() && value.member.is_attributed())                                     \
+        put_wording(*wire.mutable_##member##_wording(), value.member, __VA_ARGS__);                  \
+    } else if constexpr (pass == Pass::take) {                                                       \
+      if (wire.has_##member##_wording())                                                             \
+        take_wording(check, #member "_wording", wire.member##_wording(), value.member, __VA_ARGS__); \
+    }                                                                                                \
+  } while (false)
 /// After the field of a list whose beginning 0.6.0 sends in first_MEMBER. That field is only read.
 #define DUET_FIRST_OF(member, ...)                                           \
   do {                                                                       \

@@ -227,7 +227,7 @@ DUET_MESSAGE(RunEnded) {
 DUET_MESSAGE(ResourceHint) {
   DUET_FIELD(resource, as::id);
   DUET_FIELD(network_back);
-  DUET_FIELD(what, as::Text{});
+  DUET_SENTENCE(what, as::Text{});
 }
 
 DUET_MESSAGE(BootLinkRemoved) {

@@ -161,11 +161,12 @@ DUET_MESSAGE(EventFacts) {
     value.action = static_cast<EventAction>(wire.action() - 1);
     value.result = static_cast<EventResult>(wire.result() - 1);
   }
-  DUET_FIELD(detail, as::Text{});
+  DUET_SENTENCE(detail, as::Text{});
   DUET_FIELD(status);
   DUET_FIELD(exit_code);
   DUET_TIME(interval);
   DUET_FIELD(fence_action);
+  DUET_FIELD(is_final);
   DUET_FIELD(commit);
   DUET_FIELD(author, as::Text{});
   DUET_FIELD(promoted_role);
@@ -183,7 +184,7 @@ DUET_MESSAGE(ClusterEvent) {
   DUET_FIELD(subject, as::or_empty(as::id));
   DUET_FIELD(text, as::Text{});
   DUET_FIELD(step);
-  DUET_FIELD(reason, as::Text{});
+  DUET_SENTENCE(reason, as::Text{});
   if (pass == Pass::put || is_known(wire.facts())) DUET_FIELD(facts);
 }
 

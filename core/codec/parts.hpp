@@ -6,6 +6,7 @@
 #include <google/protobuf/message_lite.h>
 #include <google/protobuf/repeated_field.h>
 
+#include <algorithm>
 #include <concepts>
 #include <string>
 #include <type_traits>
@@ -14,6 +15,7 @@
 #include "core/base/bytes.hpp"
 #include "core/base/limits.hpp"
 #include "core/base/secret_text.hpp"
+#include "core/base/sentence.hpp"
 #include "core/codec/check.hpp"
 
 namespace duet::v1 {
@@ -147,6 +149,21 @@ inline void put_value(std::string& wire, const std::string& value, as::Text form
 }
 inline void take_value(Check& check, const char* field, const std::string& wire, std::string& out, as::Text format) {
   check.text(field, wire, format.limit, out);
+}
+
+/// `value` must be attributed.
+void put_wording(Message auto& wire, const Sentence& value, as::Text format) {
+  const std::string whole = display_text(value, format.limit);
+  const std::string shown = display_text(std::string{value.public_form()}, format.limit);
+  const auto rest = std::ranges::mismatch(whole, shown).in2;
+  wire.set_same(static_cast<std::uint32_t>(rest - shown.begin()));
+  wire.set_rest(std::string{rest, shown.end()});
+}
+/// `out` has the whole text.
+void take_wording(Check& check, const char* field, const Message auto& wire, Sentence& out, as::Text format) {
+  std::string shown;
+  check.text(field, out.substr(0, wire.same()) + wire.rest(), format.limit, shown);
+  out = Sentence{out, std::move(shown)};
 }
 
 inline void put_value(std::string& wire, const std::string& value, as::ExactText) {

@@ -81,7 +81,16 @@ DUET_MESSAGE(Tick) {
   }
   DUET_FIELD(digest);
   DUET_FIELD(digest_form);
-  DUET_FIELD(alert_problems, as::List{limits::alert_problems}, as::Text{limits::alert_problem_length});
+  constexpr as::Text problem{limits::alert_problem_length};
+  DUET_FIELD(alert_problems, as::List{limits::alert_problems}, problem);
+  if constexpr (pass == Pass::put) {
+    for (const Sentence& one : value.alert_problems) {
+      if (one.is_attributed()) put_wording(*wire.add_alert_wordings(), one, problem);
+    }
+  } else if (std::cmp_equal(wire.alert_wordings_size(), value.alert_problems.size())) {
+    for (int i = 0; Sentence & one : value.alert_problems)
+      take_wording(check, "alert_wordings", wire.alert_wordings(i++), one, problem);
+  }
   DUET_FIELD(awaits_unfencing);
   if (pass == Pass::take || value.fitness != duet::Fitness{}) DUET_FIELD(fitness);
   DUET_FIELD(outages, as::List{duet::OutageRecord::per_tick});
@@ -124,7 +133,7 @@ DUET_MESSAGE(Order) {
   DUET_FIELD(node);
   DUET_FIELD(action);
   DUET_FIELD(config);
-  DUET_FIELD(why, as::Text{});
+  DUET_SENTENCE(why, as::Text{});
   DUET_FIELD(step);
   DUET_FIELD(move);
   DUET_FIELD(cause);
@@ -204,7 +213,7 @@ DUET_MESSAGE(DeviceReport) {
   DUET_FIELD(seen);
   DUET_FIELD(age_ms, as::Milliseconds{});
   DUET_FIELD(awaits_status);
-  DUET_FIELD(fault, as::Text{limits::reason_length});
+  DUET_SENTENCE(fault, as::Text{limits::reason_length});
   DUET_FIELD(host, as::cut_name);
   DUET_FIELD(host_is_silent);
 }

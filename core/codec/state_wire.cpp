@@ -85,7 +85,7 @@ void take_value(Check& check, const char* field, const OpId& wire, duet::OpId& v
 DUET_MESSAGE(OpOutcome) {
   DUET_FIELD(status);
   DUET_FIELD(exit_code, as::Number{-1, 255});
-  DUET_FIELD(reason, as::Text{limits::reason_length});
+  DUET_SENTENCE(reason, as::Text{limits::reason_length});
   DUET_FIELD(unix_ms, as::WallTime{});
   DUET_FIELD(took_ms, as::Milliseconds{});
   DUET_FIELD(other_parameters);
@@ -118,23 +118,25 @@ DUET_MESSAGE(FenceEvent) {
   DUET_FIELD(action);
   DUET_FIELD(outcome);
   DUET_FIELD(device, as::Text{});
-  DUET_FIELD(detail, as::Text{});
+  DUET_SENTENCE(detail, as::Text{});
   DUET_FIELD(attempts);
   DUET_FIELD(unix_ms, as::WallTime{});
   if constexpr (pass == Pass::put) {
     if (value.verified == Verified::power_off) wire.set_detail(power_off_text);
     if (value.verified == Verified::fabric_off) wire.set_detail(fabric_off_text);
+    if (value.verified != Verified::nothing) wire.clear_detail_wording();
   } else {
     value.manual = is_evidence_id(value.id);
     if (value.detail == power_off_text) value.verified = Verified::power_off;
     if (value.detail == fabric_off_text) value.verified = Verified::fabric_off;
+    if (value.verified != Verified::nothing) value.detail = vouched(value.detail);
   }
 }
 
 DUET_MESSAGE(DeviceSeen) {
   DUET_FIELD(healthy);
   DUET_FIELD(fingerprint);
-  DUET_FIELD(detail, as::Text{limits::reason_length});
+  DUET_SENTENCE(detail, as::Text{limits::reason_length});
   if constexpr (pass == Pass::put) {
     if (value.refuted) wire.set_detail(refuted_device_text);
     wire.set_asked(value.listed.has_value());
@@ -165,7 +167,7 @@ DUET_MESSAGE(SbdReport) {
 
 DUET_MESSAGE(ServiceNote) {
   DUET_FIELD(resource, as::id);
-  DUET_FIELD(text, as::Text{duet::ServiceNote::text_length});
+  DUET_SENTENCE(text, as::Text{duet::ServiceNote::text_length});
   DUET_FIELD(quote, as::Text{duet::ServiceNote::text_length});
   DUET_FIELD(is_doubt);
   DUET_FIELD(bars_takeover);
@@ -217,7 +219,7 @@ DUET_MESSAGE(LongStop) {
 
 DUET_MESSAGE(Impairment) {
   DUET_FIELD(ability);
-  DUET_FIELD(why, as::Text{duet::Fitness::why_length});
+  DUET_SENTENCE(why, as::Text{duet::Fitness::why_length});
   DUET_FIELD(imminent);
   if constexpr (pass == Pass::take) value.shortage = shortage_in(value.why);
 }
@@ -250,7 +252,7 @@ DUET_MESSAGE(Fitness) {
 DUET_MESSAGE(PendingOp) {
   DUET_FIELD(id, as::ValidOp{});
   DUET_FIELD(action);
-  DUET_FIELD(why, as::Text{});
+  DUET_SENTENCE(why, as::Text{});
 }
 
 DUET_MESSAGE(MayRun) {

@@ -24,7 +24,7 @@ bool is_order(const RunAgent& job) {
 OpOutcome voided(const std::string& why) {
   OpOutcome outcome;
   outcome.status = OpStatus::voided;
-  outcome.reason = why;
+  outcome.reason = vouched(why);
   return outcome;
 }
 

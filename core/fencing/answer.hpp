@@ -20,12 +20,12 @@ inline constexpr const char* agent_timeout_text = "the agent timed out";
 }
 
 /// Why a call of a fence agent has failed.
-[[nodiscard]] inline std::string agent_failure_text(const OpOutcome& outcome) {
-  if (outcome.status == OpStatus::timed_out) return agent_timeout_text;
-  if (outcome.status == OpStatus::not_installed) return "the agent is not installed here";
+[[nodiscard]] inline Sentence agent_failure_text(const OpOutcome& outcome) {
+  if (outcome.status == OpStatus::timed_out) return vouched(agent_timeout_text);
+  if (outcome.status == OpStatus::not_installed) return worded("the agent is not installed here");
   if (!outcome.reason.empty()) return outcome.reason;
-  if (outcome.status != OpStatus::done) return concat("the agent was ", to_string(outcome.status));
-  return concat("the agent exited with code ", outcome.exit_code);
+  if (outcome.status != OpStatus::done) return worded("the agent was {}", vouched(to_string(outcome.status)));
+  return worded("the agent exited with code {}", outcome.exit_code);
 }
 
 }  // namespace duet

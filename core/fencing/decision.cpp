@@ -39,7 +39,7 @@ FenceVeto veto_of_automatic_fencing(const FenceInputs& in) {
 
 // ---- causes
 
-FenceRequest request_for(const FenceInputs& in, CauseKind cause, std::string why, Contest contest) {
+FenceRequest request_for(const FenceInputs& in, CauseKind cause, Sentence why, Contest contest) {
   FenceRequest request{in.target.id, in.target.name, in.target.state.incarnation.boot, cause, std::move(why)};
   request.race = in.race;
   request.race.is_coordinator = in.self.is_coordinator;
@@ -108,7 +108,7 @@ bool is_silent_member(const FenceInputs& in) {
 /// Cause (c).
 Cause silence(const FenceInputs& in, bool holds, const char* why) {
   if (!holds || in.target.in_maintenance) return std::nullopt;
-  return request_for(in, CauseKind::silent, why, Contest::silence);
+  return request_for(in, CauseKind::silent, vouched(why), Contest::silence);
 }
 
 /// A peer in maintenance whose corosync is running may have had its duetd stopped on purpose.
@@ -121,12 +121,12 @@ Cause startup_cause(const FenceInputs& in) {
   const bool early = !in.self.quorate_since || in.now - *in.self.quorate_since < in.options.startup_fence_wait;
   if ((early && !mutant::active("M16")) || is_excused_at_startup(in.target)) return std::nullopt;
   if (in.target.is_being_asked) return std::nullopt;
-  return request_for(in, CauseKind::startup, "peer has not been seen by the cluster", Contest::silence);
+  return request_for(in, CauseKind::startup, worded("peer has not been seen by the cluster"), Contest::silence);
 }
 
 /// Cause (a). It also holds for a node in maintenance.
 Cause lost_cause(const FenceInputs& in) {
-  return request_for(in, CauseKind::lost, in.target.state.why, Contest::loss);
+  return request_for(in, CauseKind::lost, vouched(in.target.state.why), Contest::loss);
 }
 
 Cause membership_cause(const FenceInputs& in) {
@@ -195,7 +195,8 @@ bool may_fence_automatically(const ClusterConfig& config, const ClusterOptions& 
 FenceDecision decide_fencing(const FenceInputs& in) {
   if (const FenceVeto veto = veto_of_any_fencing(in); veto != FenceVeto::none) return {std::nullopt, veto};
   if (in.ordered) {
-    FenceRequest request = request_for(in, CauseKind::administrator, "an administrator asked for it", Contest::none);
+    FenceRequest request =
+        request_for(in, CauseKind::administrator, worded("an administrator asked for it"), Contest::none);
     request.action = *in.ordered;
     return {std::move(request)};
   }

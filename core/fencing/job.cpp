@@ -19,7 +19,7 @@ constexpr const char* slot_wait_text = "waiting for this node's next fencing slo
 OpOutcome ended_by_duet(const char* why, Duration took) {
   OpOutcome outcome;
   outcome.status = OpStatus::error;
-  outcome.reason = why;
+  outcome.reason = vouched(why);
   outcome.took_ms = static_cast<decltype(outcome.took_ms)>(took / 1ms);
   return outcome;
 }
@@ -111,7 +111,7 @@ void FenceJob::follow_host_turn(Instant now) {
 }
 
 void FenceJob::cancel(const std::string& why) {
-  note(Kind::cancelled, why);
+  note(Kind::cancelled, vouched(why));
   if (call_ && !mutant::active("TM12")) context_.cancel(call_->run);
   wait_.end();
   silence_.end_watch();
@@ -192,8 +192,8 @@ void FenceJob::state_read(Reading reading, const OpOutcome& outcome, Instant now
   if (first_answer || trusted) {
     const char* const off_text = trusted ? "off" : "off, but this device is not known to be exact";
     note_result("status",
-                says_off                 ? off_text
-                : reading == Reading::on ? "on"
+                says_off                 ? vouched(off_text)
+                : reading == Reading::on ? worded("on")
                                          : agent_failure_text(outcome),
                 trusted, outcome);
   }
@@ -235,7 +235,7 @@ std::string FenceJob::staleness(const DeviceLevel& level) const {
 /// Afterwards the job either waits, or has a level that is due for its first order.
 void FenceJob::begin_level(Instant now) {
   if (level_ == 0 && device_back_ && *device_back_ <= now) device_back_.reset();
-  std::string obstacle = supply() == nullptr ? "no usable fence device covers it" : staleness(levels_[level_]);
+  Sentence obstacle = vouched(supply() == nullptr ? "no usable fence device covers it" : staleness(levels_[level_]));
   if (obstacle.empty()) obstacle = silence_.obstacle(levels_[level_], now);
   if (obstacle.empty()) {
     if (silence_.reports_off(levels_[level_], now)) turn_ = {After::wait, now, RaceProof::off};
@@ -346,7 +346,7 @@ bool FenceJob::is_held(const OpOutcome& outcome, Instant now) {
 void FenceJob::order_ended(const OpOutcome& outcome, bool was_silent, Instant now) {
   if (is_held(outcome, now)) return;
   const bool ok = exited_with(outcome, 0) || (mutant::active("M02") && outcome.status == OpStatus::timed_out);
-  FencerNote& told = note_result("off", ok ? "done" : agent_failure_text(outcome), ok, outcome);
+  FencerNote& told = note_result("off", ok ? worded("done") : agent_failure_text(outcome), ok, outcome);
   if (!ok) {
     told.device_failed = !supply()->heuristic;
     silence_.order_failed(*supply(), outcome, was_silent);
@@ -362,23 +362,23 @@ void FenceJob::order_ended(const OpOutcome& outcome, bool was_silent, Instant no
 
 void FenceJob::verification_ended(const OpOutcome& outcome, Instant now) {
   const bool off = exited_with(outcome, status_off);
-  FencerNote& told = note_result("status", off ? "off" : agent_failure_text(outcome), off, outcome);
+  FencerNote& told = note_result("status", off ? worded("off") : agent_failure_text(outcome), off, outcome);
   if (run_->confirms(outcome, restorer_.may_still_power_on(now))) return level_advanced(now);
   told.device_failed = true;
   level_failed(exited_with(outcome, status_on)
-                   ? "the device still says 'on' after off succeeded"
-                   : "off succeeded, but the state could not be verified: " + agent_failure_text(outcome),
+                   ? worded("the device still says 'on' after off succeeded")
+                   : worded("off succeeded, but the state could not be verified: {}", agent_failure_text(outcome)),
                now);
 }
 
 void FenceJob::level_advanced(Instant now) {
   // An earlier "off" may have been refuted since the level began.
-  if (const std::string why = staleness(run_->level()); !why.empty()) return level_failed(why, now);
+  if (const std::string why = staleness(run_->level()); !why.empty()) return level_failed(vouched(why), now);
   if (run_->next() == LevelRun::Next::repeat) {
-    note_result("off", "the node was still sending after the power-off request; repeating it", false, {});
+    note_result("off", worded("the node was still sending after the power-off request; repeating it"), false, {});
   }
   if (!has_succeeded()) return;
-  FencerNote& told = note(Kind::done, run_->success_text());
+  FencerNote& told = note(Kind::done, vouched(run_->success_text()));
   told.took = now - first_.raised;
   told.verified = run_->is_verified();
   told.at_fabric = run_->level().steps.back().fabric;
@@ -387,7 +387,7 @@ void FenceJob::level_advanced(Instant now) {
   restorer_.after_success(request_, run_->level(), run_->was_reset(), now);
 }
 
-void FenceJob::level_failed(const std::string& why, Instant now) {
+void FenceJob::level_failed(const Sentence& why, Instant now) {
   last_error_ = why;
   if (has_begun()) turn_ = {After::wait, now};
   hold_ = {};
@@ -410,7 +410,7 @@ std::optional<Instant> FenceJob::next_wakeup() const {
 
 // ---- the reports
 
-FencerNote& FenceJob::note(Kind kind, const std::string& text, bool ok) {
+FencerNote& FenceJob::note(Kind kind, const Sentence& text, bool ok) {
   const DeviceStep* step = supply();
   context_.notes.push_back({.kind = kind,
                             .request = request_,
@@ -423,7 +423,7 @@ FencerNote& FenceJob::note(Kind kind, const std::string& text, bool ok) {
   return context_.notes.back();
 }
 
-FencerNote& FenceJob::note_result(const char* step, const std::string& text, bool ok, const OpOutcome& outcome) {
+FencerNote& FenceJob::note_result(const char* step, const Sentence& text, bool ok, const OpOutcome& outcome) {
   FencerNote& told = note(Kind::device_result, text, ok);
   told.step = step;
   told.took = std::chrono::milliseconds{outcome.took_ms};

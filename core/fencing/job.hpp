@@ -94,9 +94,9 @@ class FenceJob {
   [[nodiscard]] bool is_held(const OpOutcome& outcome, Instant now);
   void verification_ended(const OpOutcome& outcome, Instant now);
   void level_advanced(Instant now);
-  void level_failed(const std::string& why, Instant now);
-  FencerNote& note(Kind kind, const std::string& text, bool ok = true);
-  FencerNote& note_result(const char* step, const std::string& text, bool ok, const OpOutcome& outcome);
+  void level_failed(const Sentence& why, Instant now);
+  FencerNote& note(Kind kind, const Sentence& text, bool ok = true);
+  FencerNote& note_result(const char* step, const Sentence& text, bool ok, const OpOutcome& outcome);
 
   FenceContext& context_;
   PowerRestorer& restorer_;
@@ -108,7 +108,7 @@ class FenceJob {
   std::size_t level_ = 0;
   std::uint32_t attempts_ = 0;  ///< attempts for which a fence device was configured
   std::uint32_t failures_ = 0;  ///< failed attempts, including those without a device
-  std::string last_error_;
+  Sentence last_error_;
   std::optional<Instant> device_back_;  ///< a silent device may get orders again from then on, which ends the back-off
   WindowWait wait_{context_};
   std::optional<LevelRun> run_;

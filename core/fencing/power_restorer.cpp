@@ -88,7 +88,7 @@ bool PowerRestorer::ended(std::uint64_t run, const OpOutcome& outcome, Instant n
                             .request_id = {},
                             .device = on.steps.front().device,
                             .step = "on",
-                            .text = ok ? "powered on" : outcome.reason,
+                            .text = ok ? worded("powered on") : outcome.reason,
                             .ok = ok,
                             .attempt = on.tries,
                             .took = std::chrono::milliseconds{outcome.took_ms}});

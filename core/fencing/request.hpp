@@ -15,7 +15,7 @@ struct FenceRequest {
   std::string target_name;
   BootId boot;
   CauseKind cause{};
-  std::string why;
+  Sentence why;
   FenceAction action = FenceAction::reboot;
   FenceRace race = {};
 
@@ -29,7 +29,7 @@ struct FencerNote {
   std::string request_id;
   std::string device;
   std::string step;  ///< off, status, on
-  std::string text;
+  Sentence text;
   bool ok = false;
   std::uint32_t attempt = 0;
   Duration delay{0};        ///< the longest wait between the cause and the power-off

@@ -140,12 +140,12 @@ bool SilenceWatch::reports_off(const DeviceLevel& level, Instant now) const {
   });
 }
 
-std::string SilenceWatch::obstacle(const DeviceLevel& level, Instant now) const {
+Sentence SilenceWatch::obstacle(const DeviceLevel& level, Instant now) const {
   for (const DeviceStep& step : level.steps) {
     const auto device = devices_.find(step.device);
     if (device == devices_.end()) continue;
     if (device->second.state == State::silent) return device->second.error;
-    if (now < device->second.usable_from) return "the device was silent until now, so the node may yet rejoin";
+    if (now < device->second.usable_from) return worded("the device was silent until now, so the node may yet rejoin");
   }
   return {};
 }

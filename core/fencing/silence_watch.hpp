@@ -66,7 +66,7 @@ class SilenceWatch {
   /// Each supply of the level has just ended its silence with a trusted "off".
   [[nodiscard]] bool reports_off(const DeviceLevel& level, Instant now) const;
   /// Why the level gets no order now; empty if it does.
-  [[nodiscard]] std::string obstacle(const DeviceLevel& level, Instant now) const;
+  [[nodiscard]] Sentence obstacle(const DeviceLevel& level, Instant now) const;
   /// Ends the queries of the silent devices, so that the next ones have the current parameters.
   void ask_anew();
   void forget_devices();
@@ -84,7 +84,7 @@ class SilenceWatch {
     Instant usable_from = {};
     bool said_off = false;
     Attributes parameters = {};  ///< the agent's parameters at the failure; a change ends the silence
-    std::string error = text;
+    Sentence error = vouched(text);
   };
 
   FenceContext& context_;

@@ -82,7 +82,7 @@ bool Unfencer::ended(std::uint64_t run, const OpOutcome& outcome, Instant now) {
 
 void Unfencer::open_ended(Port& port, const OpOutcome& outcome, Instant now) {
   const bool open = exited_with(outcome, 0);
-  const std::string error = open ? "" : agent_failure_text(outcome);
+  const Sentence error = open ? Sentence{} : agent_failure_text(outcome);
   notes_.push_back({port.step.device, error, !open && error == port.error});
   port.error = error;
   port.opened = port.opened || open;
@@ -106,10 +106,10 @@ bool Unfencer::is_pending(const ObjectId& device) const {
          });
 }
 
-std::string Unfencer::error_of(const ObjectId& device) const {
+Sentence Unfencer::error_of(const ObjectId& device) const {
   const auto failed = std::find_if(ports_.begin(), ports_.end(),
                                    [&](const Port& port) { return port.step.device == device && !port.error.empty(); });
-  return failed == ports_.end() ? std::string{} : failed->error;
+  return failed == ports_.end() ? Sentence{} : failed->error;
 }
 
 bool Unfencer::is_cut_by(const DeviceLevel& level) const {

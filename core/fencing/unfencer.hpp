@@ -22,7 +22,7 @@ class Unfencer {
   /// The result of an attempt to open a port.
   struct Note {
     ObjectId device;
-    std::string error;      ///< empty if the port was opened
+    Sentence error;         ///< empty if the port was opened
     bool repeated = false;  ///< the last attempt ended in the same way
   };
 
@@ -44,7 +44,7 @@ class Unfencer {
   /// A port of the device has yet to be opened, and no attempt has failed.
   [[nodiscard]] bool is_pending(const ObjectId& device) const;
   /// Why a port of the device could not be opened; empty if nothing has failed.
-  [[nodiscard]] std::string error_of(const ObjectId& device) const;
+  [[nodiscard]] Sentence error_of(const ObjectId& device) const;
   /// Whether watch mode has found every port of `level` closed. `level` is a fencing level that targets this node.
   [[nodiscard]] bool is_cut_by(const DeviceLevel& level) const;
 
@@ -57,7 +57,7 @@ class Unfencer {
     bool cut = false;
     Instant due{};
     Duration backoff{0};
-    std::string error = {};
+    Sentence error = {};
   };
   struct Call {
     std::uint64_t run = 0;

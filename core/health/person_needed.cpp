@@ -92,7 +92,7 @@ std::optional<Finding> call_for_person(const ClusterView& view, const Plan& plan
 }
 
 std::string headline_of(const Finding& reason) {
-  return reason.code == Code::fencing_needs_person ? reason.text_with_fix() : reason.text;
+  return reason.code == Code::fencing_needs_person ? reason.text_with_fix() : std::string{reason.text};
 }
 
 std::optional<Finding> call_among(const std::vector<Finding>& reasons) {

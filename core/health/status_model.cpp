@@ -181,8 +181,8 @@ Health health_of(Severity severity) {
 }
 
 Plan plan_of(const ClusterView& view) {
-  return make_plan(PolicyInput{view.effective, view.state, view.quorate,
-                               view.unsafe.empty() ? std::string{} : view.unsafe.front().text});
+  return make_plan(
+      PolicyInput{view.effective, view.state, view.quorate, view.unsafe.empty() ? "" : view.unsafe.front().text});
 }
 
 StatusModel status_model(const ClusterView& view, const Plan& plan) {

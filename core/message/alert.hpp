@@ -6,6 +6,7 @@
 #include <variant>
 #include <vector>
 
+#include "core/base/sentence.hpp"
 #include "core/model/config/config.hpp"
 
 namespace duet {
@@ -30,7 +31,7 @@ using AlertRequest = std::variant<WatchAlerts, TestAlert, CheckAlertAgent, RunAl
 
 struct AlertResult {
   std::string destination;  ///< the destination's id; empty from the runner, and for an error of duet-alertd itself
-  std::string error;        ///< empty: success
+  Sentence error;           ///< empty: success
   friend bool operator==(const AlertResult&, const AlertResult&) = default;
 };
 struct AlertReply {

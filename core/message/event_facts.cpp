@@ -2,6 +2,7 @@
 // See event_facts.hpp. The texts that step_of() matches literally come from ipc_compat.hpp.
 #include "core/message/event_facts.hpp"
 
+#include <algorithm>
 #include <array>
 
 #include "core/base/format.hpp"
@@ -43,7 +44,8 @@ std::string fence_text(const EventFacts& facts) {
   if (facts.result == EventResult::ok) return fenced_event_text;
   if (facts.result == EventResult::unverified) return "fenced: " + facts.detail;
   if (facts.result == EventResult::requested) return to_be_fenced_event_prefix + facts.detail;
-  if (facts.result == EventResult::failed) return formatted("fencing failed: {}; retrying", facts.detail);
+  if (facts.result == EventResult::failed)
+    return formatted("fencing failed: {}{}", facts.detail, facts.is_final ? "" : "; retrying");
   if (facts.result == EventResult::cancelled) return "fencing cancelled: " + facts.detail;
   return facts.detail;
 }
@@ -62,6 +64,29 @@ EventAction action_of(PlannedJob::Kind kind) {
   constexpr std::array actions{EventAction::reboot, EventAction::rollout, EventAction::corosync_change,
                                EventAction::crash_test, EventAction::corosync_change};
   return actions.at(static_cast<std::size_t>(kind));
+}
+
+Sentence detail_of(const EventFacts& facts) {
+  using enum EventAction;
+  constexpr std::array in_own_words{clear, confirm, daemon, disable, expire, power, remove, self_fence};
+  const bool is_delay = facts.action == fence && facts.result == EventResult::delayed;
+  const bool is_job = facts.action >= reboot && facts.action <= crash_test;
+  if (is_delay || std::ranges::contains(in_own_words, facts.action) || (is_job && facts.result == EventResult::ok))
+    return vouched(facts.detail);
+  if (!is_job || facts.detail.is_attributed()) return facts.detail;
+  // 0.6.0 has stored a title and an outcome, and then an error.
+  const std::size_t error = facts.detail.find(": ");
+  if (error == std::string::npos) return vouched(facts.detail);
+  return worded("{}: {}", vouched(facts.detail.substr(0, error)), quotation(facts.detail.substr(error + 2)));
+}
+
+Sentence event_sentence(const EventFacts& facts) {
+  if (is_command(facts.action) || facts.move || facts.outage) return event_text(facts);
+  EventFacts told = facts;
+  return detail_of(facts).reworded([&](const std::string& detail) {
+    told.detail = detail;
+    return event_text(told);
+  });
 }
 
 std::string event_text(const EventFacts& facts) {
@@ -89,7 +114,8 @@ std::string event_text(const EventFacts& facts) {
     case EventAction::move:
     case EventAction::outage:
       if (facts.outage) return outage_text(*facts.outage);
-      return facts.move ? move_text(*facts.move) : facts.detail;
+      if (facts.move) return move_text(*facts.move);
+      return facts.detail;
     case EventAction::check:
       return facts.detail + ": checking";
     case EventAction::expire:

@@ -71,7 +71,7 @@ enum class EventResult : std::uint8_t {
 struct EventFacts {
   EventAction action{};
   EventResult result{};
-  std::string detail = {};              ///< the reason, an agent's message, or the command
+  Sentence detail = {};                 ///< the reason, an agent's message, or the command
   OpStatus status = OpStatus::done;     ///< only for an operation
   std::int32_t exit_code = 0;           ///< only for an operation
   Duration interval{0};                 ///< of a recurring monitor
@@ -81,6 +81,7 @@ struct EventFacts {
   bool promoted_role = false;           ///< the monitor is that of the promoted role
   std::optional<MoveRecord> move = {};  ///< only in events that releases up to 0.5.0 have stored
   std::optional<OutageRecord> outage = {};
+  bool is_final = false;  ///< of a failed fencing: an administrator had asked for it, so it is not tried again
   friend bool operator==(const EventFacts&, const EventFacts&) = default;
 };
 
@@ -94,6 +95,15 @@ struct EventFacts {
   return action <= EventAction::probe || (action >= EventAction::promote && action <= EventAction::reload);
 }
 
+/// Whether `detail` is a typed command, of which readers get what PublicText::command() keeps.
+[[nodiscard]] constexpr bool is_command(EventAction action) {
+  return action == EventAction::commit || action == EventAction::request;
+}
+
+/// Its `detail`. For some actions that quotes nothing in any release, and needs no attribution of its own.
+[[nodiscard]] Sentence detail_of(const EventFacts& facts);
+/// event_text() for each audience. It is unattributed for a command, a move or an outage.
+[[nodiscard]] Sentence event_sentence(const EventFacts& facts);
 /// The text that follows the names of node and resource: "monitor failed: not running".
 [[nodiscard]] std::string event_text(const EventFacts& facts);
 

@@ -195,7 +195,7 @@ struct RunEnded {
 /// Something about a watched resource changed for the worse; a hint to monitor now, never a result by itself.
 struct ResourceHint {
   ObjectId resource;
-  std::string what;  ///< "unit inactive", "address 10.0.0.1 removed", "link eth0 down"
+  Sentence what;  ///< "unit inactive", "address 10.0.0.1 removed", "link eth0 down"
   /// The one hint for the better: the resource has failed while the network of its address was missing, and that
   /// network is back.
   bool network_back = false;

@@ -50,7 +50,7 @@ struct FencingProgress {
   CauseKind cause{};
   std::string step;  ///< for display: "verifying the power-off through vmfence", "retry"
   std::uint32_t attempts = 0;
-  std::string last_error;
+  Sentence last_error;
   std::int64_t next_try_ms = 0;  ///< from now; 0: running
   bool has_failed = false;       ///< an attempt has failed at every level, and no host holds the present one
 };
@@ -69,7 +69,7 @@ struct DeviceHealth {
   NodeId node;
   bool known = false;  ///< a monitor with the present settings has ended there
   bool healthy = false;
-  std::string detail;
+  Sentence detail;
   std::int64_t age_ms = 0;
 };
 
@@ -163,7 +163,7 @@ struct ClusterEvent {
   ObjectId subject = {};                 ///< resource or fence device; empty: none
   std::string text = {};                 ///< for people, in the past tense: "stopped"
   std::optional<EventStep> step = {};    ///< early releases stored none: read it with step_of()
-  std::string reason = {};               ///< of to_be_fenced: why, in a few words
+  Sentence reason = {};                  ///< of to_be_fenced: why, in a few words
   std::optional<EventFacts> facts = {};  ///< what `text` is rendered from; early releases stored none
 };
 struct EventsReply {

@@ -64,8 +64,8 @@ struct Tick {
   std::uint64_t digest_number = 0;  ///< 0: none yet
   std::uint64_t digest = 0;         ///< of the shared state there (S16)
   std::uint32_t digest_form = 0;    ///< ClusterState::digest_form of the sender: others cannot be compared (S17)
-  std::vector<std::string> alert_problems = {};  ///< of the sender, for display; not part of the shared state
-  bool awaits_unfencing = false;                 ///< the sender refuses starts until it has opened its ports
+  std::vector<Sentence> alert_problems = {};  ///< of the sender, for display; not part of the shared state
+  bool awaits_unfencing = false;              ///< the sender refuses starts until it has opened its ports
   Fitness fitness = {};
   std::vector<OutageRecord> outages = {};  ///< for display; the receiver may have them already
   std::int64_t joined_for_ms = 0;          ///< for display: the time since the sender has joined; 0: not known
@@ -115,7 +115,7 @@ struct Order {
   NodeId node;
   Action action{};
   ConfigPosition config;  ///< the configuration that the decision was made from
-  std::string why;
+  Sentence why;
   std::optional<RoleStep> step = {};     ///< of a clone with notifications
   std::optional<MoveReason> move = {};   ///< for display: the operation is part of a move
   std::optional<MoveReason> cause = {};  ///< for display: why a service stops, if it does not move
@@ -209,8 +209,8 @@ struct DeviceReport {
   std::int64_t age_ms = 0;  ///< of the check when this was sent; display only
   /// For display: the device has yet to tell the power state of the receiver's boot.
   bool awaits_status = false;
-  std::string fault = {};  ///< for display: why the device cannot fence the receiver, whatever its monitor says
-  std::string host = {};   ///< for display: the address of the host that has last reported the receiver as on
+  Sentence fault = {};    ///< for display: why the device cannot fence the receiver, whatever its monitor says
+  std::string host = {};  ///< for display: the address of the host that has last reported the receiver as on
   bool host_is_silent = false;
 };
 

@@ -58,7 +58,7 @@ struct FenceDemand {
   BootId boot;
   CauseKind cause{};
   ObjectId resource;
-  std::string why;
+  Sentence why;
 };
 
 struct Plan {

@@ -14,9 +14,12 @@ std::vector<Finding> warnings_of(const Parts& parts, const ClusterView& view) {
   const std::string& here = view.node_name;
   std::vector<Finding> all;
   const auto add = [&](Code code, const std::string& node, const std::string& text) {
-    if (!text.empty()) all.push_back({.code = code, .node = node, .text = text});
+    if (!text.empty()) all.push_back({.code = code, .node = node, .text = vouched(text)});
   };
-  const auto add_all = [&](const std::vector<Finding>& more) { all.append_range(more); };
+  const auto add_all = [&](std::vector<Finding> more) {
+    for (Finding& one : more) one.text = vouched(one.text);
+    all.append_range(more);
+  };
   if (!parts.services.view.transport().encrypted && view.unsafe.empty()) {
     add(Code::corosync_unencrypted, "",
         "corosync's messages are neither encrypted nor authenticated (require-encryption=false): anyone on its network "
@@ -42,7 +45,8 @@ std::vector<Finding> warnings_of(const Parts& parts, const ClusterView& view) {
   if (!parts.services.step.knows_boot()) {
     add(Code::executor_disconnected, here, "duet-execd has not connected yet: no resource can be managed");
   }
-  for (const std::string& problem : parts.base.heartbeat.alert_problems()) add(Code::alert_failing, "", problem);
+  for (const Sentence& problem : parts.base.heartbeat.alert_problems())
+    all.push_back({.code = Code::alert_failing, .text = problem});
   return all;
 }
 

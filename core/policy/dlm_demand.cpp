@@ -35,8 +35,8 @@ std::optional<FenceDemand> dlm_demand(const PolicyInput& input) {
       if (survivor != nullptr && rank_as_survivor(asker) <= rank_as_survivor(*survivor)) continue;
       survivor = &asker;
       demand = {other, target.incarnation.boot, CauseKind::dlm, dlm->id,
-                formatted("DLM on {} has lost {}, and cannot recover its locks while that node runs",
-                          input.config.node_name(id), input.config.node_name(other))};
+                worded("DLM on {} has lost {}, and cannot recover its locks while that node runs",
+                       vouched(input.config.node_name(id)), vouched(input.config.node_name(other)))};
     }
   }
   return demand;

@@ -99,7 +99,7 @@ class Assessor {
     const NodeInfo& node = picture_.nodes[n];
     const std::string what = failure != nullptr ? describe(*failure) : "its stop failed";
     fence(n, {node.id, node.state->incarnation.boot, cause, resource.id(),
-              formatted("{} on {}: {}", resource.id(), node.name, what)});
+              attributed(formatted("{} on {}: {}", resource.id(), node.name, what), picture_.input.state)});
   }
 
   void fence(std::size_t n, const FenceDemand& demand) {
@@ -325,6 +325,10 @@ class Assessor {
   const Picture& picture_;
 };
 
+Sentence quoted_reason(const OpOutcome& outcome) {
+  return worded(": \"{}\"", shown_reason(outcome));
+}
+
 }  // namespace
 
 std::string describe(const FailureRecord& failure, std::string_view node) {
@@ -353,8 +357,28 @@ std::string describe(const FailureRecord& failure, std::string_view node) {
       break;
   }
   if (!node.empty()) text += formatted(" on {}", node);
-  if (!failure.last.reason.empty()) text += formatted(": \"{}\"", shown_reason(failure.last));
+  if (!failure.last.reason.empty()) text += quoted_reason(failure.last);
   return text;
+}
+
+Sentence attributed(const std::string& text, const ClusterState& state) {
+  std::vector<Sentence> parts;
+  for (const auto& [id, node] : state.nodes) {
+    for (const Impairment& one : node.fitness.impairments) parts.push_back(reason_of(one));
+  }
+  if (!text.contains(": \"")) return vouched_around(text, std::move(parts));
+  bool is_known = false;
+  const auto add = [&](const OpOutcome& outcome) {
+    parts.push_back(quoted_reason(outcome));
+    is_known = is_known || text.contains(parts.back());
+  };
+  for (const auto& [id, resource] : state.resources) {
+    for (const auto& [node, on] : resource.on) {
+      for (const FailureRecord& failure : on.failures) add(failure.last);
+      if (on.unavailable) add(*on.unavailable);
+    }
+  }
+  return is_known ? vouched_around(text, std::move(parts)) : Sentence{text};
 }
 
 bool calls_for_fencing(const Assessment& facts, std::size_t i, std::size_t node) {

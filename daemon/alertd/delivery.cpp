@@ -50,16 +50,16 @@ class RunnerCall {
                  {[this, request = encode(AlertRequest{run})] { static_cast<void>(channel_.send(request)); },
                   [this](const Bytes& frame) { answered(frame); },
                   [this](const std::string& why) {
-                    result_.report({"duet-alert-runner is not reachable: " + why, true});
+                    result_.report({vouched("duet-alert-runner is not reachable: " + why), true});
                   }}} {
-    result_.report({"duet-alert-runner does not answer", true}, run.timeout + runner_start);
+    result_.report({worded("duet-alert-runner does not answer"), true}, run.timeout + runner_start);
   }
 
  private:
   void answered(const Bytes& frame) {
     const auto reply = decode_alert_reply(frame);
     const bool readable = reply && reply->results.size() == 1;
-    result_.report({readable ? reply->results.front().error : "duet-alert-runner's answer cannot be read"});
+    result_.report({readable ? reply->results.front().error : worded("duet-alert-runner's answer cannot be read")});
   }
 
   LaterResult result_;
@@ -69,6 +69,14 @@ class RunnerCall {
 Duration pause_asked_in(std::string_view output) {
   if (!output.starts_with(webhook_pause)) return {};
   return std::chrono::seconds{leading_number<std::uint32_t>(output.substr(webhook_pause.size())).value_or(0)};
+}
+
+Sentence webhook_failure(const ChildEnd& end) {
+  if (end.exit_code < 0 || end.output.empty()) return vouched(end.what);
+  if (end.exit_code != EX_TEMPFAIL && end.exit_code != webhook_rejected) return quotation(end.output);  // the loader's
+  const std::size_t mark = end.output.find(webhook_quote);
+  if (mark == std::string::npos) return vouched(end.output);
+  return worded("{}: {}", vouched(end.output.substr(0, mark)), quotation(end.output.substr(mark + 1)));
 }
 
 Attempt post_to_webhook(Loop& loop, const Settings& settings, const Outbox::Delivery& delivery, const Origin& origin,
@@ -84,8 +92,7 @@ Attempt post_to_webhook(Loop& loop, const Settings& settings, const Outbox::Deli
   }
   return std::make_shared<ChildRun>(loop, call, [done](const ChildEnd& end) {
     if (end.exit_code == 0) return done({});
-    done({end.exit_code < 0 || end.output.empty() ? end.what : escape_line(end.output, 250),
-          end.exit_code != webhook_rejected, pause_asked_in(end.output)});
+    done({webhook_failure(end).escaped(250), end.exit_code != webhook_rejected, pause_asked_in(end.output)});
   });
 }
 
@@ -96,7 +103,8 @@ Attempt deliver(Loop& loop, const Settings& settings, const Outbox::Delivery& de
   const AlertDestination& to = delivery.to;
   if (refers_to_secret(to.options)) {
     auto refusal = std::make_shared<LaterResult>(loop, done);
-    refusal->report({"its secret is not on this node; run 'duet cluster sync' on the node where it was set", true});
+    refusal->report(
+        {worded("its secret is not on this node; run 'duet cluster sync' on the node where it was set"), true});
     return refusal;
   }
   if (to.is_webhook()) return post_to_webhook(loop, settings, delivery, origin, done);

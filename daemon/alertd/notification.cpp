@@ -111,6 +111,12 @@ Attributes fencing_variables(const ClusterEvent& event, const EventFacts& facts,
                              failed ? "Error (" + escape_line(facts.detail) + ")" : "OK", event.number)}};
 }
 
+/// A call for a person begins with a silent host, which the failure has usually named already.
+std::string without_repetition(const std::string& call, const std::string& failure) {
+  const std::size_t end = call.find("; ");
+  return end != std::string::npos && failure.contains(call.substr(0, end)) ? call.substr(end + 2) : call;
+}
+
 Attributes attribute_variables(const std::string& node, std::uint32_t id, const std::string& name,
                                std::string_view value) {
   return {{"kind", "attribute"},
@@ -173,8 +179,9 @@ std::optional<Notification> notification_of(const ClusterEvent& event, const Clu
     made.kind = AlertKind::fencing;
     made.variables = fencing_variables(event, facts, node, view.node_name);
     if (facts.result == EventResult::failed && call) {
-      made.text += "; " + headline_of(*call);
-      made.variables["desc"] += "; " + headline_of(*call);
+      const std::string headline = "; " + without_repetition(headline_of(*call), facts.detail);
+      made.text += headline;
+      made.variables["desc"] += headline;
     }
   } else {
     return std::nullopt;
@@ -197,7 +204,8 @@ Notification health_notification(const Origin& origin, std::int64_t unix_ms, std
   for (const Finding& reason : reasons) {
     if (listed.size() == health_reasons_max) break;
     listed.push_back({{"text", reason.text}, {"next", reason.fix}});
-    add_detail(made.details, reason.fix.empty() ? reason.text : formatted("{} ({})", reason.text, reason.fix));
+    add_detail(made.details,
+               reason.fix.empty() ? std::string{reason.text} : formatted("{} ({})", reason.text, reason.fix));
   }
   return completed(
       std::move(made), origin, "health", "health",

@@ -94,7 +94,7 @@ void Outbox::finished(const ObjectId& destination, const DeliveryResult& result,
   if (queue.waiting.empty()) queue.overflowed = false;
 }
 
-void Outbox::tested(const ObjectId& destination, const std::string& error) {
+void Outbox::tested(const ObjectId& destination, const Sentence& error) {
   const auto route = routes_.find(destination);
   if (route == routes_.end()) return;
   queues_.at(destination).failure = error;
@@ -104,8 +104,8 @@ void Outbox::tested(const ObjectId& destination, const std::string& error) {
 std::vector<AlertResult> Outbox::problems() const {
   std::vector<AlertResult> found;
   for (const auto& [id, queue] : queues_) {
-    const std::string full = "its queue is full, so older notifications are dropped";
-    if (queue.overflowed) found.push_back({id, queue.failure.empty() ? full : full + ": " + queue.failure});
+    const Sentence full = worded("its queue is full, so older notifications are dropped");
+    if (queue.overflowed) found.push_back({id, queue.failure.empty() ? full : worded("{}: {}", full, queue.failure)});
     if (!queue.overflowed && !queue.failure.empty()) found.push_back({id, queue.failure});
   }
   return found;

@@ -13,15 +13,15 @@
 namespace duet::alertd {
 
 struct DeliveryResult {
-  std::string error = {};  ///< empty: delivered
-  bool retry = false;      ///< false: the notification is removed from the queue
-  Duration pause{0};       ///< the delay that the receiver requests before the retry
+  Sentence error = {};  ///< empty: delivered
+  bool retry = false;   ///< false: the notification is removed from the queue
+  Duration pause{0};    ///< the delay that the receiver requests before the retry
 };
 
 /// The persistent state of one destination.
 struct Queue {
   std::deque<Notification> waiting = {};
-  std::string failure = {};
+  Sentence failure = {};
   bool failure_is_retried = false;
   bool overflowed = false;  ///< a notification was dropped since the queue was last empty
 };
@@ -51,7 +51,7 @@ class Outbox {
   [[nodiscard]] std::vector<Delivery> take_due(Instant now);
   void finished(const ObjectId& destination, const DeliveryResult& result, Instant now);
   /// Records the result of `duet alert test`.
-  void tested(const ObjectId& destination, const std::string& error);
+  void tested(const ObjectId& destination, const Sentence& error);
 
   [[nodiscard]] const Queues& queues() const { return queues_; }
   [[nodiscard]] std::vector<AlertResult> problems() const;

@@ -45,22 +45,24 @@ Result<std::unique_ptr<Runner>> Runner::create(Loop& loop, UniqueFd listener, st
 void Runner::serve(ipc::ConnectionId client, const Bytes& frame) {
   ++requests_;
   auto request = decode_alert_request(frame);
-  if (!request) return answer(client, request.error().what + ": " + request.error().why);
-  if (const auto* check = std::get_if<CheckAlertAgent>(&*request)) return answer(client, agent_refusal(check->path));
+  if (!request) return answer(client, worded("{}: {}", vouched(request.error().what), quotation(request.error().why)));
+  if (const auto* check = std::get_if<CheckAlertAgent>(&*request))
+    return answer(client, vouched(agent_refusal(check->path)));
   auto* run = std::get_if<RunAlertAgent>(&*request);
-  if (run == nullptr || runs_.contains(client)) return answer(client, "the runner does not take this request");
-  if (const std::string refusal = agent_refusal(run->path); !refusal.empty()) return answer(client, refusal);
+  if (run == nullptr || runs_.contains(client)) return answer(client, worded("the runner does not take this request"));
+  if (const std::string refusal = agent_refusal(run->path); !refusal.empty()) return answer(client, vouched(refusal));
   run->environment.insert(environment_.begin(), environment_.end());
   runs_[client] = std::make_unique<ChildRun>(
       loop_, ChildRun::Call{run->path, run->environment, "", run->timeout},
       [this, client, secrets = secrets_in(run->environment)](const ChildEnd& end) {
         const std::string said = escape_line(hide_secrets(end.output, secrets), 200);
         runs_.erase(client);
-        answer(client, end.exit_code == 0 ? "" : end.what + (said.empty() ? "" : ": " + said));
+        if (end.exit_code == 0) return answer(client, {});
+        answer(client, said.empty() ? vouched(end.what) : worded("{}: {}", vouched(end.what), quotation(said)));
       });
 }
 
-void Runner::answer(ipc::ConnectionId client, const std::string& error) {
+void Runner::answer(ipc::ConnectionId client, const Sentence& error) {
   server_->send(client, encode(AlertReply{{{"", error}}}));
 }
 

@@ -25,7 +25,7 @@ class Runner {
  private:
   Runner(Loop& loop, Attributes environment) : loop_{loop}, environment_{std::move(environment)} {}
   void serve(ipc::ConnectionId client, const Bytes& frame);
-  void answer(ipc::ConnectionId client, const std::string& error);
+  void answer(ipc::ConnectionId client, const Sentence& error);
 
   Loop& loop_;
   Attributes environment_;

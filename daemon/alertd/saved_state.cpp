@@ -25,7 +25,21 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(AlertSetup, origin, alerts)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Notification, kind, id, unix_ms, event, text, variables, details, body)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Progress, started, event, event_ms, peer_state, health, sent_unknown,
                                                 handed_over, attributes)
-NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Queue, waiting, failure, failure_is_retried, overflowed)
+
+void to_json(nlohmann::json& json, const Queue& queue) {
+  json = {{"waiting", queue.waiting},
+          {"failure", queue.failure},
+          {"failure_is_retried", queue.failure_is_retried},
+          {"overflowed", queue.overflowed}};
+  if (!queue.failure.public_form().empty()) json["public_failure"] = queue.failure.public_form();
+}
+
+void from_json(const nlohmann::json& json, Queue& queue) {
+  queue = {json.value("waiting", std::deque<Notification>{}), json.value("failure", ""),
+           json.value("failure_is_retried", false), json.value("overflowed", false)};
+  if (json.contains("public_failure")) queue.failure = {queue.failure, json.value("public_failure", "")};
+}
+
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(SavedState, setup, progress, pending, queues, sequence, is_public)
 
 namespace {

@@ -10,7 +10,6 @@
 
 #include "core/agentapi/kept_secrets.hpp"
 #include "core/base/format.hpp"
-#include "core/model/reports/public_text.hpp"
 #include "platform/clock/clock.hpp"
 #include "platform/follow/alert_call.hpp"
 #include "platform/log/log.hpp"
@@ -175,7 +174,7 @@ void Service::check_agents() {
     const auto reply =
         ask_alert_service(settings_.runner_socket, settings_.trusted, CheckAlertAgent{alert.path}, check_timeout);
     if (!reply) {
-      unusable_agents_[alert.id] = "duet-alert-runner is not reachable: " + reply.error().what;
+      unusable_agents_[alert.id] = vouched("duet-alert-runner is not reachable: " + reply.error().what);
       return;
     }
     for (const AlertResult& result : reply->results) {
@@ -197,9 +196,9 @@ void Service::dispatch() {
       if (result.error.empty()) {
         log::write(log::Level::info, formatted("alert {}: sent: {}", id, text));
       } else {
-        log::write(log::Level::warning,
-                   formatted("alert {}: {}; {}: {}", id, PublicText{}.sentence(result.error, hidden_from_readers),
-                             result.retry ? "to be retried" : "not sent", text));
+        const Sentence line = worded("alert {}: {}; {}: {}", vouched(id), result.error,
+                                     vouched(result.retry ? "to be retried" : "not sent"), vouched(text));
+        log::write_quoting(log::Level::warning, {line.for_readers(hidden_text), line});
       }
       attempts_.erase(id);
       outbox_.finished(id, result, boot_now());
@@ -258,7 +257,7 @@ void Service::publish() {
     if (!std::ranges::contains(problems, error, &AlertResult::error)) problems.push_back({alert, error});
   }
   for (const std::string& error : {setup_error_, storage_error_}) {
-    if (!error.empty()) problems.push_back({"", error});
+    if (!error.empty()) problems.push_back({"", vouched(error)});
   }
   if (problems == published_) return;
   published_ = std::move(problems);

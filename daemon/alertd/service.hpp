@@ -57,7 +57,7 @@ class Service {
   std::map<ObjectId, Attempt> attempts_;
   std::map<ipc::ConnectionId, Test> tests_;
   std::set<ipc::ConnectionId> watchers_;
-  std::map<ObjectId, std::string> unusable_agents_;  ///< by alert
+  std::map<ObjectId, Sentence> unusable_agents_;  ///< by alert
   std::string setup_error_;
   std::string storage_error_;
   std::vector<AlertResult> published_;

@@ -18,6 +18,9 @@ inline constexpr const char* webhook_id = "DUET_WEBHOOK_ID";
 /// The output begins with this and a number of seconds if the receiver has sent Retry-After.
 inline constexpr std::string_view webhook_pause = "the receiver asks for a pause of ";
 
+/// In an error, what follows this character quotes the receiver or libcurl.
+inline constexpr char webhook_quote = '\t';
+
 /// Exit status when the receiver rejects this notification itself, so that a retry would only block the next ones.
 inline constexpr int webhook_rejected = EX_DATAERR;
 

@@ -67,7 +67,7 @@ std::size_t keep_error_body(char* data, std::size_t /*size*/, std::size_t count,
   return status_of(answer->curl) < 300 || answer->body.size() >= answer_read ? 0 : count;
 }
 
-/// A one-line excerpt without credentials: error pages echo the request, and every reader of the health sees this text.
+/// A one-line excerpt without credentials: error pages echo the request.
 std::string excerpt(std::string body) {
   const std::string url = setting(webhook_url);
   const std::string path = url.substr(std::min(url.find_first_of("/?", url.find("//") + 2), url.size()));
@@ -88,7 +88,7 @@ std::string excerpt(std::string body) {
     if (line.size() < answer_shown && (!blank || (!line.empty() && line.back() != ' '))) line += blank ? ' ' : c;
   }
   if (line.ends_with(' ')) line.pop_back();
-  return line.empty() ? line : ": " + line;
+  return line.empty() ? line : webhook_quote + line;
 }
 
 int refused(const Answer& answer) {
@@ -99,6 +99,15 @@ int refused(const Answer& answer) {
   const std::string what = pause > 0 && !rejected ? formatted("{}{}s", webhook_pause, pause) : "the receiver answered";
   return failed(formatted("{} with HTTP status {}{}", what, status, excerpt(answer.body)),
                 rejected ? webhook_rejected : EX_TEMPFAIL);
+}
+
+/// libcurl's details can repeat a URL or a proxy's password. Those of these errors name only a host or a certificate.
+std::string transfer_failure(CURLcode code, const std::string& details) {
+  const bool is_public = code == CURLE_COULDNT_CONNECT || code == CURLE_COULDNT_RESOLVE_HOST ||
+                         code == CURLE_OPERATION_TIMEDOUT || code == CURLE_PEER_FAILED_VERIFICATION;
+  const std::string kind = curl_easy_strerror(code);
+  if (details.empty() || details == kind) return kind;
+  return is_public ? details : kind + webhook_quote + details;
 }
 
 int post(const std::vector<std::string>& headers, const std::string& body) {
@@ -138,7 +147,7 @@ int post(const std::vector<std::string>& headers, const std::string& body) {
   set(CURLOPT_WRITEDATA, &answer);
   if (code == CURLE_OK) code = curl_easy_perform(curl.get());
   const long status = status_of(curl.get());
-  if (status < 200) return failed(error.front() != '\0' ? error.data() : curl_easy_strerror(code));
+  if (status < 200) return failed(transfer_failure(code, error.data()));
   return status < 300 ? 0 : refused(answer);
 }
 

@@ -6,8 +6,6 @@
 
 #include <utility>
 
-#include "core/base/escape.hpp"
-#include "core/base/format.hpp"
 #include "core/codec/alert_codec.hpp"
 
 namespace duet {
@@ -20,9 +18,9 @@ AlertWatch::AlertWatch(Loop& loop, std::string socket, Report report, Duration g
       switch_{loop, [this] { connect_or_close(); }},
       absent_{
           loop, [this] {
-            report_({formatted(
+            report_({worded(
                 "{} sends no alerts: duet-alertd does not answer; see: systemctl status duet-alertd.socket duet-alertd",
-                node_)});
+                vouched(node_))});
           }} {}
 
 void AlertWatch::follow(bool wanted, const std::string& node) {
@@ -49,13 +47,13 @@ void AlertWatch::receive(const Bytes& frame) {
   const auto reply = decode_alert_reply(frame);
   if (!reply) return channel_->reset(reply.error().why);
   absent_.cancel();
-  std::vector<std::string> problems;
+  std::vector<Sentence> problems;
   for (const AlertResult& result : reply->results) {
-    const std::string error = result.error.size() > 250 ? escape_line(result.error, 250) : result.error;
+    const Sentence error = result.error.size() > 250 ? result.error.escaped(250) : result.error;
     problems.push_back(result.destination.empty()
-                           ? formatted("alerts on {}: {}", node_, error)
-                           : formatted("alert {0} failed on {1}: {2}; to try again there: duet alert test {0}",
-                                       result.destination, node_, error));
+                           ? worded("alerts on {}: {}", vouched(node_), error)
+                           : worded("alert {0} failed on {1}: {2}; to try again there: duet alert test {0}",
+                                    vouched(result.destination), vouched(node_), error));
   }
   report_(std::move(problems));
 }

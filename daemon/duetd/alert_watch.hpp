@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/sentence.hpp"
 #include "platform/ipc/channel.hpp"
 #include "platform/loop/loop.hpp"
 
@@ -15,7 +16,7 @@ namespace duet {
 
 class AlertWatch {
  public:
-  using Report = std::function<void(std::vector<std::string> problems)>;
+  using Report = std::function<void(std::vector<Sentence> problems)>;
 
   /// `grace`: how long duet-alertd may be absent, as during an upgrade, before that is a problem.
   AlertWatch(Loop& loop, std::string socket, Report report, Duration grace = 10s);

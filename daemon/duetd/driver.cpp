@@ -108,10 +108,11 @@ struct Driver::Performer {
     driver.handlers_.answer(command.client, command.reply);
   }
   void operator()(const LogLine& command) const {
-    const std::string& text = command.text;
-    if (command.quote_length == 0) return log::write(command.level, text);
-    const std::size_t own = text.size() - command.quote_length;
-    log::write_quoting(command.level, {text.substr(0, own) + driver.public_text().sentence(text.substr(own)), text});
+    const std::size_t own = command.text.size() - command.rest.size();
+    if (command.rest.empty()) return log::write(command.level, command.text);
+    const std::string rest =
+        command.rest.is_attributed() ? command.rest.for_readers(hidden_text) : driver.public_text().shown(command.rest);
+    log::write_quoting(command.level, {command.text.substr(0, own) + rest, command.text});
   }
   void operator()(const Trace&) const {}  // the tracer has it
   void operator()(const Stopped& command) const {
@@ -156,7 +157,7 @@ Driver::Driver(Loop& loop, const DuetdOptions& options, std::optional<Tracer> tr
                 },
                 [](const std::string& text) { log::write(log::Level::info, text); }}},
       alerts_{loop, alertd_socket_path,
-              [this](std::vector<std::string> problems) { feed(AlertsReported{std::move(problems)}); }},
+              [this](std::vector<Sentence> problems) { feed(AlertsReported{std::move(problems)}); }},
       disks_{loop, options.state_directory, [this](const Fitness& fitness) { feed(DisksChecked{fitness}); }},
       farewell_{loop, std::filesystem::path{options.exec_socket}.replace_filename("admind.sock"),
                 [this](FarewellAnswered answer) { feed(std::move(answer)); }},
@@ -506,9 +507,10 @@ ClusterView Driver::view() const {
     view.now_unix_ms = wall_now().unix_ms;
     view.executor_connected = exec_welcomed_;
     view.warnings.insert(view.warnings.begin(),
-                         Finding{.code = Code::duetd_waiting, .node = node_name_, .text = waits_for()});
+                         Finding{.code = Code::duetd_waiting, .node = node_name_, .text = vouched(waits_for())});
   }
-  for (const auto& [code, text] : warnings_) view.warnings.push_back({.code = code, .node = node_name_, .text = text});
+  for (const auto& [code, text] : warnings_)
+    view.warnings.push_back({.code = code, .node = node_name_, .text = vouched(text)});
   std::ranges::move(own_network_findings(network_.network(), link_addresses_, view), std::back_inserter(view.warnings));
   view.links_down = links_down_;
   view.generation = generation();

@@ -173,9 +173,10 @@ void IpcService::answer(std::uint64_t client, const AdminReply& admin_reply) {
   if (asked.audited) {
     const PublicText filter = driver_.public_text();
     const std::string result = audit_result(admin_reply, asked.dry_run);
-    const std::string error = admin_reply.error ? admin_reply.error->what + " " + admin_reply.error->why : "";
+    // An error can repeat any word of the command.
+    const Sentence error = quotation(admin_reply.error ? admin_reply.error->what + " " + admin_reply.error->why : "");
     log::audit_quoting(
-        {formatted("{}: {}: {}{}", asked.author, filter.command(asked.command), result, filter.sentence(error)),
+        {formatted("{}: {}: {}{}", asked.author, filter.command(asked.command), result, error.for_readers(hidden_text)),
          formatted("{}: {}: {}{}", asked.author, asked.command, result, error)});
   }
   if (asked.caller.connection != 0) reply(asked.caller, admin_reply);

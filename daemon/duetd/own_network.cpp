@@ -58,7 +58,7 @@ std::vector<Finding> own_network_findings(const net::Network& network, const std
   const std::string fix = formatted("restore the network of {}; see there: ip -br address", here);
   if (const auto faults = faults_of_all_links(network, link_addresses); !faults.empty()) {
     findings.push_back({Code::node_cut_off, Severity::warning, "", here,
-                        formatted("{} is cut off from the other node: {}", here, join(faults, "; ")), fix});
+                        vouched(formatted("{} is cut off from the other node: {}", here, join(faults, "; "))), fix});
   }
   for (const Primitive& primitive : view.effective.primitives) {
     // Any other address fails its monitor. These do so only while the peer is heard.
@@ -68,8 +68,9 @@ std::vector<Finding> own_network_findings(const net::Network& network, const std
     const auto address = net::IpAddress::parse(text == primitive.parameters.end() ? "" : text->second);
     const net::Link* holder = address ? holder_of(network, *address) : nullptr;
     if (holder == nullptr || holder->usable()) continue;
-    findings.push_back({Code::resource_not_answering, Severity::error, primitive.id, here,
-                        formatted("{} does not answer on {}: {}", primitive.id, here, interface_fault(*holder)), fix});
+    findings.push_back(
+        {Code::resource_not_answering, Severity::error, primitive.id, here,
+         vouched(formatted("{} does not answer on {}: {}", primitive.id, here, interface_fault(*holder))), fix});
   }
   return findings;
 }

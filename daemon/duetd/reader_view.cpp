@@ -1,34 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
-// See reader_view.hpp. Each list here names the texts that Duet alone writes; all others go through PublicText.
+// See reader_view.hpp.
 #include "daemon/duetd/reader_view.hpp"
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 #include "core/agentapi/secrets.hpp"
 #include "core/message/ipc_compat.hpp"
+#include "core/message/sentences.hpp"
 #include "core/model/config/known_agents.hpp"
 #include "core/model/options/service_check.hpp"
-#include "core/model/reports/finding_codes.hpp"
 #include "core/model/state/script_state.hpp"
 
 namespace duet {
 
 namespace {
-
-constexpr std::array warnings_in_own_words{
-    Code::commit_not_stored,    Code::config_forked,       Code::corosync_no_two_node,   Code::corosync_no_wait_for_all,
-    Code::corosync_node_list,   Code::corosync_node_names, Code::corosync_not_scheduled, Code::corosync_unencrypted,
-    Code::dlm_at_risk,          Code::duetd_waiting,       Code::emergency_override,     Code::executor_disconnected,
-    Code::fence_device_refuted, Code::fence_notices_lost,  Code::fencing_cancelled,      Code::link_down,
-    Code::link_unstable,        Code::lone_start_blocked,  Code::messages_refused,       Code::messages_stalled,
-    Code::node_blocked,         Code::node_cut_off,        Code::quorum_device_silent,   Code::resource_orphaned,
-    Code::role_flapping,        Code::store_corrupt};
-
-constexpr std::array events_in_own_words{EventAction::clear,   EventAction::confirm,   EventAction::daemon,
-                                         EventAction::disable, EventAction::expire,    EventAction::power,
-                                         EventAction::remove,  EventAction::self_fence};
 
 void make_public(const PublicText& filter, std::string& text) {
   text = filter.sentence(text, hidden_from_readers);
@@ -74,35 +60,7 @@ void make_public(const PublicText& filter, ClusterConfig& config) {
   }
 }
 
-void make_public(const PublicText& filter, Fitness& fitness) {
-  for (Impairment& impairment : fitness.impairments) {
-    if (!is_in_own_words(impairment.ability)) make_public(filter, impairment.why);
-  }
-  const auto make_notes_public = [&](std::vector<ServiceNote>& notes) {
-    for (ServiceNote& note : notes) make_public(filter, note.text);
-  };
-  make_notes_public(fitness.checks);
-  if (!fitness.readiness) return;
-  make_notes_public(fitness.readiness->faults);
-  make_notes_public(fitness.readiness->tests);
-}
-
 void make_public(const PublicText& filter, ClusterState& state) {
-  for (auto& [id, node] : state.nodes) {
-    make_public(filter, node.fitness);
-    if (node.evidence) make_public(filter, node.evidence->detail);
-  }
-  for (auto& [id, resource] : state.resources) {
-    for (auto& [node, on] : resource.on) {
-      for (FailureRecord& failure : on.failures) make_public(filter, failure.last.reason);
-      if (on.unavailable) make_public(filter, on.unavailable->reason);
-      if (on.pending) make_public(filter, on.pending->why);
-    }
-  }
-  for (FenceEvent& event : state.fencing) make_public(filter, event.detail);
-  for (auto& [id, device] : state.devices) {
-    for (auto& [node, seen] : device.seen) make_public(filter, seen.detail);
-  }
   std::erase_if(state.attributes,
                 [](const auto& item) { return is_secret(item.first.name) && !is_script_attribute(item.first.name); });
   for (auto& [key, attribute] : state.attributes) {
@@ -117,16 +75,8 @@ void make_public(const PublicText& filter, OutageRecord& outage) {
                                       [&](std::string_view typed) { return filter.command(typed); }});
 }
 
-std::string detail_for_readers(const PublicText& filter, const EventFacts& facts) {
-  const std::string& detail = facts.detail;
-  if (facts.action == EventAction::commit || facts.action == EventAction::request) return filter.command(detail);
-  const bool is_delay = facts.action == EventAction::fence && facts.result == EventResult::delayed;
-  if (is_delay || std::ranges::contains(events_in_own_words, facts.action)) return detail;
-  // A planned job has a title and an outcome. Only an error follows them with words of others.
-  const bool is_job = facts.action >= EventAction::reboot && facts.action <= EventAction::crash_test;
-  if (is_job && facts.result == EventResult::ok) return detail;
-  const std::size_t own = is_job ? std::min(detail.find(": "), detail.size()) : 0;
-  return detail.substr(0, own) + filter.sentence(detail.substr(own), hidden_from_readers);
+SentenceVisitor hiding_quotations(const PublicText& filter) {
+  return [&filter](Sentence& text) { text = filter.shown(text); };
 }
 
 }  // namespace
@@ -166,12 +116,8 @@ ClusterView reader_view(ClusterView view) {
   view = without_parameters(std::move(view));
   make_public(filter, view.effective);
   make_public(filter, view.state);
-  for (FencingProgress& progress : view.fencing) make_public(filter, progress.last_error);
+  for_each_sentence(view, hiding_quotations(filter));
   for (OutageRecord& outage : view.outages) make_public(filter, outage);
-  for (DeviceHealth& device : view.devices) make_public(filter, device.detail);
-  for (Finding& warning : view.warnings) {
-    if (!std::ranges::contains(warnings_in_own_words, warning.code)) make_public(filter, warning.text);
-  }
   view.committed.config = view.effective;
   view.committed.command = filter.command(view.committed.command);
   for (AdminRequest& request : view.overrides) request.command = filter.command(request.command);
@@ -182,12 +128,12 @@ std::vector<ClusterEvent> reader_events(std::vector<ClusterEvent> events, Public
   for (const ClusterEvent& event : events) filter.add_name(event.subject);  // it may have been deleted since
   for (ClusterEvent& event : events) {
     event.step = step_of(event);
-    make_public(filter, event.reason);
+    for_each_sentence(event, hiding_quotations(filter));
     if (!event.facts) {
       make_public(filter, event.text);
       continue;
     }
-    event.facts->detail = detail_for_readers(filter, *event.facts);
+    if (is_command(event.facts->action)) event.facts->detail = filter.command(event.facts->detail);
     if (event.facts->move) make_public(filter, event.facts->move->reason.text);
     if (event.facts->outage) make_public(filter, *event.facts->outage);
     event.text = event_text(*event.facts);

@@ -15,7 +15,7 @@ namespace duet {
 [[nodiscard]] ClusterView without_parameters(ClusterView view);
 
 /// Any value that a user has typed can hold a password, and any program can repeat one. So of without_parameters(),
-/// this keeps only the settings and words that PublicText allows.
+/// this keeps only the settings that PublicText allows, and each Sentence without its quotations.
 [[nodiscard]] ClusterView reader_view(ClusterView view);
 
 /// The same for events, whichever release has recorded them.

@@ -50,7 +50,7 @@ ClusterView stored_view(const StoreImage& image, std::string_view host_name) {
   if (!image.damaged.empty())
     view.warnings.push_back({.code = Code::store_corrupt,
                              .node = view.node_name,
-                             .text = "the store of this node is corrupt: " + image.damaged});
+                             .text = vouched("the store of this node is corrupt: " + image.damaged)});
   const auto entries = usable_entries(image);
   if (entries.empty()) return view;
   view.committed = *entries.back();

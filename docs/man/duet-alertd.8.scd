@@ -66,6 +66,9 @@ recipient has a queue of 500 notifications, which survives a restart.
 _/var/lib/duet-alertd/state.json_
 	The queues, the position in the events, and the alerts with their secrets. Owner duet-alertd, mode 0600.
 
+_/var/log/duet-alertd/private.log_
+	Why an alert has failed, with the words of its agent or receiver. The journal gets the line without them.
+
 _/var/lib/duet-alert_
 	The home and working directory of alert agents.
 

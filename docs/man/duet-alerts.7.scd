@@ -11,7 +11,7 @@ duet-alerts - what alerts send to agents and webhooks
 
 An alert reports failovers, failures and changes of health, to an alert agent of Pacemaker's kind or to a webhook.
 The commands are those of pcs (*man duet-config*). Alerts are part of the cluster's configuration, so exports,
-backups and rollbacks include them. An alert has only what readers see, and so no output of an agent or service.
+backups and rollbacks include them. An alert has only what readers see, and so no output of another package's agent or of a service.
 
 # AGENTS
 

@@ -17,17 +17,17 @@ n2 waits: the other node is the preferred survivor: waiting 5s
 n1 could not fence n2: the device answers neither the power-off nor a status query
 n2 could not fence n1: the device answers neither the power-off nor a status query
 n1 could not fence n2: the device answers neither the power-off nor a status query
-n2 could not fence n1: the agent exited with code 1
+n2 could not fence n1: no login with pw0mark
 n1 could not fence n2: the device answers neither the power-off nor a status query
-n2 could not fence n1: the agent exited with code 1
+n2 could not fence n1: no login with pw0mark
 n1 could not fence n2: the device answers neither the power-off nor a status query
-n2 could not fence n1: the agent exited with code 1
+n2 could not fence n1: no login with pw0mark
 n1 could not fence n2: the device answers neither the power-off nor a status query
-n2 could not fence n1: the agent exited with code 1
+n2 could not fence n1: no login with pw0mark
 n1 could not fence n2: the device answers neither the power-off nor a status query
-n2 could not fence n1: the agent exited with code 1
+n2 could not fence n1: no login with pw0mark
 n1 could not fence n2: the device answers neither the power-off nor a status query
-n2 could not fence n1: the agent exited with code 1
+n2 could not fence n1: no login with pw0mark
 n1 does not fence n2: the cause is gone
 n2 does not fence n1: the cause is gone
 n1 has joined

@@ -14,7 +14,7 @@ n1 answers: done
 n1 freezes
 n2 wants to fence n1: peer is no longer part of the cluster
 n2 waits: the other node is the preferred survivor: waiting 5s
-n2 could not fence n1: the agent exited with code 1
+n2 could not fence n1: no login with pw0mark
 n2 waits: waiting for this node's next fencing slot
 n1 is switched off by the other node
 n1 r1 is down

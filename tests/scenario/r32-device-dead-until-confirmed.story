@@ -17,7 +17,7 @@ n1 r1 is down
 n2 wants to fence n1: peer is no longer part of the cluster
 n2 waits: the other node is the preferred survivor: waiting 5s
 n2 could not fence n1: the device answers neither the power-off nor a status query
-n2 could not fence n1: the agent exited with code 1
+n2 could not fence n1: no login with pw0mark
 n2 is asked: confirm n1
 n2 does not fence n1: an administrator has confirmed that it is off
 n2 answers: done

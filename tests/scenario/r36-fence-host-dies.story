@@ -16,7 +16,7 @@ n2 waits: the other node is the preferred survivor: waiting 5s
 -- fence-host-dies d1
 n1 is switched off by the other node
 n1 r1 is down
-n2 could not fence n1: the agent exited with code 1
+n2 could not fence n1: no login with pw0mark
 n2 waits: waiting for this node's next fencing slot
 n2 has fenced n1
 n2 r1 is up

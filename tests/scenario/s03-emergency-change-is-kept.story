@@ -19,12 +19,12 @@ n1 answers: done
 n1 wants to fence n2: peer is no longer part of the cluster
 n2 wants to fence n1: peer is no longer part of the cluster
 n2 waits: the other node is the preferred survivor: waiting 5s
-n1 could not fence n2: the agent exited with code 1
+n1 could not fence n2: no login with pw0mark
 n1 is asked: disable r1
 n1 answers: done, here only
 n1 waits: waiting for this node's next fencing slot
 n1 r1 is down
-n2 could not fence n1: the agent exited with code 1
+n2 could not fence n1: no login with pw0mark
 n1 does not fence n2: the cause is gone
 n2 does not fence n1: the cause is gone
 -- kill-duetd n2

@@ -21,9 +21,9 @@ n2 wants to fence n1: peer is no longer part of the cluster
 n1 wants to fence n2: peer is no longer part of the cluster
 n1 waits: the other node is the preferred survivor: waiting 5s
 n2 could not fence n1: the device answers neither the power-off nor a status query
-n1 could not fence n2: the agent exited with code 1
+n1 could not fence n2: no login with pw0mark
 n2 could not fence n1: the device answers neither the power-off nor a status query
-n1 could not fence n2: the agent exited with code 1
+n1 could not fence n2: no login with pw0mark
 n1 waits: waiting for this node's next fencing slot
 n2 could not fence n1: the device answers neither the power-off nor a status query
 -- freeze n1

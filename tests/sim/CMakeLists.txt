@@ -5,7 +5,7 @@ duet_library(sim LAYER 11
           admin.cpp by_hand.cpp changes.cpp corosync.cpp course.cpp coverage.cpp disk.cpp driver.cpp enumerate.cpp
           exec.cpp expectations.cpp experiments.cpp farm.cpp faults.cpp fence.cpp keys.cpp node.cpp notices.cpp plan.cpp
           recorder.cpp requests.cpp run.cpp scenario.cpp scheduler.cpp shortages.cpp story.cpp unreadable.cpp words.cpp
-          world.cpp fingerprint.cpp fitness.cpp host_holds.cpp quorum.cpp sbd.cpp dlm.cpp
+          world.cpp fingerprint.cpp fitness.cpp host_holds.cpp quorum.cpp sbd.cpp dlm.cpp reader_check.cpp
   DEPENDS checker plancheck status node policy fencehost setup codec message model trace xvm base)
 
 # In batches only where the core is: in `dev` one file is changed at a time.

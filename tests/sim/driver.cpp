@@ -217,6 +217,7 @@ void Driver::feed(const Event& event) {
   store_handover();
   store_events();
   check_known_to(node_.minor, *core_);
+  readers_.after_step(*core_, node_.clock(), wall);
   if (auto& fingerprint = node_.world().recorder.fingerprint()) {
     fingerprint->add_step(*core_, commands, node_.clock(), wall, fingerprinted_);
   }
@@ -397,6 +398,7 @@ void Driver::perform_one(const Answer& command) {
 }
 
 void Driver::perform_one(const LogLine& command) {
+  ReaderCheck::judge(command);
   if (node_.world().recorder.tells_story()) {
     node_.world().recorder.log(node_.world().scheduler.now(), node_.id().get(), command.text);
   }

@@ -13,6 +13,7 @@
 #include "tests/sim/corosync.hpp"
 #include "tests/sim/exec.hpp"
 #include "tests/sim/fingerprint.hpp"
+#include "tests/sim/reader_check.hpp"
 
 namespace duet::sim {
 
@@ -94,6 +95,7 @@ class Driver final : public CorosyncClient, public ExecClient, public std::enabl
   std::uint32_t start_ = 0;           ///< start counter, once execd has told it
   StoreTrace store_trace_;
   Fingerprint::Cursor fingerprinted_;
+  ReaderCheck readers_;
   std::deque<std::shared_ptr<const StreamMessage>> outgoing_;
   bool flush_planned_ = false;
   bool has_judged_ = false;

@@ -10,6 +10,7 @@
 #include "core/message/run_event.hpp"
 #include "core/model/state/node_attributes.hpp"
 #include "tests/checker/model.hpp"
+#include "tests/sim/reader_check.hpp"
 
 namespace duet::sim {
 
@@ -135,6 +136,7 @@ void SimExec::handle(const RunFenceAgent& run) {
     OpOutcome outcome;
     outcome.status = status;
     outcome.exit_code = code;
+    if (code == 1) outcome.reason = agent_complaint();
     if (is_timed) outcome.took_ms = (machine_.clock() - began) / 1ms;
     reply(RunEnded{number, std::move(outcome), std::move(output)});
   };
@@ -289,6 +291,7 @@ void SimExec::finish(std::uint64_t number, OpStatus status, int exit_code) {
   OpOutcome outcome;
   outcome.status = status;
   outcome.exit_code = exit_code;
+  if (exit_code != 0) outcome.reason = agent_complaint();
   run.outcome = outcome;
   if (run.begun) trace_run(TraceKind::exec_end, run);
   reply(RunEnded{number, std::move(outcome), {}});
@@ -341,7 +344,9 @@ void SimExec::kill_resource() {
   set_truth(victim, false);
   const ObjectId resource = victim.substr(0, victim.find(':'));  // also of an instance that only lost its role
   if (!watched_.contains(resource) || plan_.option("hints") == 0) return;
-  machine_.in_boot(rng_.between(1ms, 20ms), [this, resource] { reply(ResourceHint{resource, "unit inactive"}); });
+  machine_.in_boot(rng_.between(1ms, 20ms), [this, resource] {
+    reply(ResourceHint{resource, worded("unit inactive")});
+  });
 }
 
 void SimExec::power_lost() {

@@ -249,7 +249,7 @@ std::optional<CheckReport> take_check_report(std::string& output) {
   if (!output.contains('\n') && output.size() < check_line_max) return std::nullopt;
   std::string_view rest = output;
   std::string_view line = cut_at(rest, '\n');
-  CheckReport report{CheckVerdict::impossible, {}, {}, escape_line(line, check_reason_max)};
+  CheckReport report{CheckVerdict::impossible, {}, {}, escape_line(line, check_reason_max), /*is_stray=*/true};
   const auto read_instant = [&line](Instant& into) {
     std::int64_t ms = 0;
     if (!read_between<std::int64_t>(cut_at(line, ' '), 0, Duration::max() / 1ms, ms)) return false;
@@ -260,6 +260,7 @@ std::optional<CheckReport> take_check_report(std::string& output) {
   if (word != verdict_words.end() && read_instant(report.began) && read_instant(report.ended)) {
     report.verdict = static_cast<CheckVerdict>(word - verdict_words.begin());
     report.why = escape_line(line, check_reason_max);
+    report.is_stray = false;
   }
   output.erase(0, output.size() - rest.size());
   return report;

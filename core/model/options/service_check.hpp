@@ -20,6 +20,9 @@ inline constexpr const char* check_script_name = "check-script";
 inline constexpr const char* check_carrier_name = "check-carrier";
 inline constexpr const char* check_program = "/usr/libexec/duet/duet-service-check";
 
+/// In place of the error of parse_check(), which repeats the value.
+inline constexpr const char* invalid_check_words = "its settings are not valid; see duet verify";
+
 /// The defaults are those of check_options().
 struct ServiceCheck {
   std::string url;
@@ -89,7 +92,8 @@ struct CheckReport {
   CheckVerdict verdict{};
   Instant began;
   Instant ended;
-  std::string why;
+  std::string why;        ///< readers get it, so it repeats no answer, no output and no path of a URL
+  bool is_stray = false;  ///< but for a line that is no report, such as an error of the loader
 };
 [[nodiscard]] std::string check_report_line(const CheckReport& report);
 /// Removes the first complete line from `output` and parses it. An unreadable line is reported as `impossible`.

@@ -6,6 +6,8 @@
 #include <string>
 #include <string_view>
 
+#include "core/base/sentence.hpp"
+
 namespace duet {
 
 /// The values are in finding_codes.hpp, so that a new one recompiles only the files that name a code.
@@ -25,7 +27,7 @@ struct Finding {
   Severity severity = Severity::warning;
   std::string subject = {};  ///< a resource, device, unit or other object; empty for a whole node or cluster
   std::string node = {};     ///< empty for the cluster as a whole
-  std::string text = {};     ///< what was found, and why it matters
+  Sentence text = {};        ///< what was found, and why it matters
   std::string fix = {};      ///< what to do; its commands work as printed
   std::string part = {};     ///< an option or file of the subject, if the code can apply to several of them
 
@@ -33,7 +35,7 @@ struct Finding {
   /// Whether both report the same thing, in whatever words.
   [[nodiscard]] bool repeats(const Finding& other) const;
   /// For an output that has no place of its own for the fix.
-  [[nodiscard]] std::string text_with_fix() const { return fix.empty() ? text : text + "; " + fix; }
+  [[nodiscard]] std::string text_with_fix() const { return text + (fix.empty() ? "" : "; " + fix); }
 };
 
 /// The stable name, as in JSON: "node_offline".

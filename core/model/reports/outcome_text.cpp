@@ -2,7 +2,6 @@
 // See outcome_text.hpp.
 #include "core/model/reports/outcome_text.hpp"
 
-#include "core/base/escape.hpp"
 #include "core/base/invariant.hpp"
 #include "core/model/text.hpp"
 
@@ -43,8 +42,8 @@ std::string_view agent_action(Action action) {
   return to_string(action == Action::probe ? Action::monitor : action);
 }
 
-std::string shown_reason(const OpOutcome& outcome) {
-  return escape_line(outcome.reason, 300);
+Sentence shown_reason(const OpOutcome& outcome) {
+  return outcome.reason.escaped(300);
 }
 
 std::string_view op_status_words(OpStatus status) {

@@ -18,7 +18,7 @@ namespace duet {
 [[nodiscard]] std::string_view agent_action(Action action);
 
 /// The reason of a failure as every text quotes it: escaped, and cut after 300 bytes.
-[[nodiscard]] std::string shown_reason(const OpOutcome& outcome);
+[[nodiscard]] Sentence shown_reason(const OpOutcome& outcome);
 
 /// For people: "timed out". to_string() gives the word for programs.
 [[nodiscard]] std::string_view op_status_words(OpStatus status);

@@ -8,6 +8,8 @@ namespace duet {
 
 namespace {
 
+// The phrases are those of 0.6.0, for its stored texts and for a peer that runs it. Add none: a Sentence needs no list.
+//
 // {a|b} is a choice of words, and {|b} an optional one. The other braces are holes:
 //   {name}     an id, node, agent or unit of the configuration
 //   {n}        a number or a time
@@ -52,8 +54,6 @@ constexpr auto phrases = std::to_array<std::string_view>({
     "{main|last} process exited",
     "unit {name} {is failed|is inactive|is activating|is deactivating|was restarted outside the cluster}",
     "its unit is still being restarted",
-    "clients wait, and it accepts none",
-    "no node is fenced for the recovery of a hung server",
     "address {address} is missing",
     "address {address} was removed from {word}",
     "{link|the interface} {word} {is down|has no carrier|does not exist}",
@@ -75,13 +75,6 @@ constexpr auto phrases = std::to_array<std::string_view>({
     "{connection refused|the expected text is missing|the script's output lacks the check-text}",
     "the script {exited with code|was killed by signal} {n}",
     "duet-service-check {has exited|reports nothing}",
-    // Trackers and notify scripts.
-    "the tracker {name} of {name} {passes|fails|cannot run} on {name}",
-    "the tracker {name} of {name} has no verdict on {name} yet",
-    "{and is reversed|it begins as failed|no process has that name|no notify script can be started}",
-    "no interface is in the network of {address}",
-    "the notify script {name} for {MASTER|BACKUP|FAULT|STOP} failed",
-    "/etc/duet/readiness.conf has no line '{track|notify} {name} PROGRAM'",
     // libcurl, for checks and webhooks.
     "Failed to connect to {word} port {n} after {n} ms",
     "{Couldn't|Could not} {connect to server|resolve host|resolve proxy}",
@@ -92,15 +85,10 @@ constexpr auto phrases = std::to_array<std::string_view>({
     "its configuration fails the test at {place}",
     "its configuration {path} does not exist",
     "the file {name} differs from that on {name}",
-    "the file {word}{path} differs from that on {name}",
-    "the rolled-out file {word}{path} is missing",
     "it cannot bind an address of its configuration",
     "it has readiness=false",
-    "its takeover waits for the fencing",
     "its TCP port {n} is taken; ss -ltnp sport = :{n} shows by whom",
     "{name} starts at boot, outside the cluster",
-    "{name} requires {name}, which Duet has not started on this node; put its resource earlier in the same group",
-    "{name} can start outside the cluster; rm /run/duet/gate-open",
     "no interface that is up has the network of {address}",
     "the test {name} {fails|runs only on the idle node}",
     "the roll-out of {name} is unfinished; it ends by itself once both nodes answer",
@@ -126,8 +114,6 @@ constexpr auto phrases = std::to_array<std::string_view>({
     "{the cause is gone|the target has rebooted|the target has rebooted and must be fenced again}",
     "the power-off of {name} {failed|was not confirmed}",
     "no power state of {name}",
-    "the host {address} of {name} does not answer",
-    "an administrator has confirmed that it is off",
     "{it did not answer a test|unfencing failed, so no resource starts on this node}",
     "duet-execd was lost while the agent ran",
     "the device answers neither the power-off nor a status query",
@@ -141,7 +127,6 @@ constexpr auto phrases = std::to_array<std::string_view>({
     "Unable to connect to the host {address} on TCP port {n}",
     "The host {address} {rejected the request|reported a failure; see its log for the reason.}",
     "The host {address} received the request and called back to TCP port {n}",
-    "The host {address} knows no domain \"{word}\", or its groups hide it from this node.",
     "The host has a different key: compare the fingerprints and copy the key file again.",
     // Incidents and moves.
     "{name} {on|stopped on} {name}",
@@ -191,7 +176,6 @@ constexpr auto phrases = std::to_array<std::string_view>({
     "to try again there: duet alert test {name}",
     "timed out after {n}",
     "the receiver answered with HTTP status {n}",
-    "its token is not sent without TLS; give it an https URL",
     "its queue is full, so older notifications are dropped",
     "its secret is not on this node; run 'duet cluster sync' on the node where it was set",
     "duet-alert-runner {is not reachable|does not answer}",

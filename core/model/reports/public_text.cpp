@@ -35,6 +35,7 @@ constexpr auto public_setting_prefixes =
 constexpr std::string_view decimal_digits = "0123456789";
 constexpr std::size_t score_digits = 7;
 constexpr std::size_t small_number_digits = 4;
+constexpr std::size_t telling_beginning = 8;  ///< bytes; every message keeps more of a value
 
 bool is_one_of(std::string_view word, std::string_view words) {
   for (std::size_t at = 0; at < words.size();) {
@@ -141,6 +142,15 @@ bool is_public_setting(std::string_view name, std::string_view value) {
          leading_word(value, "_.:,+- ") == value;
 }
 
+Sentence words_of_own_agent(const std::string& message, const Attributes& parameters) {
+  for (const auto& [name, value] : parameters) {
+    if (is_public_setting(name, value) || PublicText{}.is_trivial(value) || leading_address(value) == value) continue;
+    // The agent may have escaped the value, and cut it.
+    if (message.contains(escape_line(value).substr(0, telling_beginning))) return quotation(message);
+  }
+  return vouched(message);
+}
+
 std::size_t end_of_argument(std::string_view typed, std::size_t at) {
   for (char quote = 0; at < typed.size() && (quote != 0 || typed[at] != ' '); ++at) {
     if (quote == 0 && typed[at] == '\\') {
@@ -205,12 +215,7 @@ bool PublicText::is_trivial(std::string_view value) const {
 }
 
 std::string PublicText::attribute(std::string_view name, std::string_view value) const {
-  if (name.starts_with(notify_failure_name(""))) return sentence(value, hidden_from_readers);
-  if (is_script_attribute(name)) {
-    const TrackerVerdict verdict = TrackerVerdict::read(value);
-    const auto shown = [this](const std::string& text) { return sentence(text, hidden_from_readers); };
-    return TrackerVerdict{verdict.kind, shown(verdict.why), shown(verdict.obstacle)}.text();
-  }
+  if (is_script_attribute(name)) return std::string{value};
   const bool is_public = rule_attributes_.contains(name) || is_public_setting(name, value) || is_trivial(value);
   return std::string{is_public ? value : hidden_text};
 }
@@ -258,6 +263,10 @@ std::optional<PublicText::Match> PublicText::match_phrase(std::string_view phras
     at += choice.size() + 1;
   }
   return best;
+}
+
+std::string PublicText::shown(const Sentence& text, std::string_view mark) const {
+  return text.is_attributed() ? text.for_readers(mark) : sentence(text, hidden_as_unattributed);
 }
 
 std::string PublicText::sentence(std::string_view text, std::string_view mark) const {

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// PublicText: what readers, alerts and the journal may get of a text that can quote a user or a program (ADR 0052).
-// It keeps what a list names as safe and hides the rest, so it need not know which node or release wrote the text.
+// PublicText: what readers, alerts and the journal may get of typed commands and settings (ADR 0052), and of the texts
+// that releases up to 0.6.0 have left unattributed (ADR 0062). It keeps what a list names as safe and hides the rest.
 #pragma once
 
 #include <cstddef>
@@ -11,13 +11,10 @@
 #include <string>
 #include <string_view>
 
+#include "core/base/sentence.hpp"
 #include "core/model/config/config.hpp"
 
 namespace duet {
-
-inline constexpr std::string_view hidden_text = "<hidden>";
-/// Ends a sentence for readers, who need to know where the rest is.
-inline constexpr std::string_view hidden_from_readers = "<hidden: root sees it in duet status and duet events>";
 
 class PublicText {
  public:
@@ -28,11 +25,14 @@ class PublicText {
 
   void add_name(const std::string& name) { names_.insert(name); }
 
+  /// With `mark` in place of each quotation. Only an unattributed text is left to sentence().
+  [[nodiscard]] std::string shown(const Sentence& text, std::string_view mark = hidden_from_readers) const;
   /// The leading clauses that are among public_phrases(), and `mark` in place of all that follows them.
   [[nodiscard]] std::string sentence(std::string_view text, std::string_view mark = hidden_text) const;
   /// Keeps the words of Duet's grammar, ids, the names of parameters, and the values that is_public_setting() allows.
   [[nodiscard]] std::string command(std::string_view typed) const;
-  /// The value of a node attribute, or hidden_text.
+  [[nodiscard]] Sentence command_sentence(const std::string& typed) const { return {typed, command(typed)}; }
+  /// The value of a node attribute, or hidden_text. That of a tracker or a notify script quotes nothing.
   [[nodiscard]] std::string attribute(std::string_view name, std::string_view value) const;
   /// A name, a truth value or a small number.
   [[nodiscard]] bool is_trivial(std::string_view value) const;
@@ -54,12 +54,14 @@ class PublicText {
 
 /// Whether this is a value of one of Duet's own options, or of a listed parameter such as `ip`.
 [[nodiscard]] bool is_public_setting(std::string_view name, std::string_view value);
+/// For the message of one of Duet's own agents. It is a quotation only if it repeats a parameter that is not public.
+[[nodiscard]] Sentence words_of_own_agent(const std::string& message, const Attributes& parameters);
 /// The end of the shell word that begins at `at`, as shell_word() of the command line has quoted it.
 [[nodiscard]] std::size_t end_of_argument(std::string_view typed, std::size_t at);
 /// Keeps the scheme, the host and the port. Applying it twice changes nothing more.
 [[nodiscard]] std::string public_url(std::string_view url);
 
-/// The clauses that Duet itself writes into reasons. public_phrases.cpp has the syntax.
+/// The clauses that releases up to 0.6.0 have written into reasons. public_phrases.cpp has the syntax.
 [[nodiscard]] std::span<const std::string_view> public_phrases();
 /// The words of the commands that change something, and the keywords among their arguments, separated by blanks.
 [[nodiscard]] std::string_view public_command_words();

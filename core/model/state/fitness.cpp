@@ -126,10 +126,10 @@ std::string impairment_text(std::string_view node, const Impairment& impairment)
                    words_for(impairment.ability).verb, impairment.why);
 }
 
-bool is_in_own_words(Ability ability) {
+Sentence reason_of(const Impairment& impairment) {
   using enum Ability;
   constexpr std::array own{execute, start, reach_systemd, store, join, fence, use_sbd, keep_stopped};
-  return std::ranges::contains(own, ability);
+  return std::ranges::contains(own, impairment.ability) ? vouched(impairment.why) : impairment.why;
 }
 
 std::string diagnosis_of(const Impairment& impairment) {

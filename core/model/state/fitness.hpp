@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "core/base/sentence.hpp"
 #include "core/model/ids.hpp"
 #include "core/model/state/sbd_report.hpp"
 
@@ -33,7 +34,7 @@ enum class Shortage : std::uint8_t { none, space, inodes };
 
 struct Impairment {
   Ability ability{};
-  std::string why;
+  Sentence why;
   bool imminent = false;               ///< only a warning: the node still has the ability
   Shortage shortage = Shortage::none;  ///< set by the codec: on the wire it is part of `why`
   friend bool operator==(const Impairment&, const Impairment&) = default;
@@ -46,7 +47,7 @@ struct ServiceNote {
   static constexpr std::size_t text_length = 240;
 
   ObjectId resource;
-  std::string text = {};
+  Sentence text = {};
   /// A server's own words in place of `text`. They can repeat a secret of its configuration, so readers, alerts and the
   /// log do not get them.
   std::string quote = {};
@@ -55,7 +56,9 @@ struct ServiceNote {
   /// Of a readiness fault: the resource would not start here without evidence (S26).
   bool bars_takeover = false;
 
-  [[nodiscard]] const std::string& fullest_text() const { return quote.empty() ? text : quote; }
+  [[nodiscard]] const std::string& fullest_text() const {
+    return quote.empty() ? static_cast<const std::string&>(text) : quote;
+  }
   friend bool operator==(const ServiceNote&, const ServiceNote&) = default;
 };
 
@@ -189,8 +192,8 @@ struct Fitness {
 [[nodiscard]] std::string_view to_string(Ability ability);
 /// "server1 cannot store changes: /var/lib/duet is full"
 [[nodiscard]] std::string impairment_text(std::string_view node, const Impairment& impairment);
-/// Whether the reasons for a lack of this ability quote no program and no setting, so that readers may get them.
-[[nodiscard]] bool is_in_own_words(Ability ability);
+/// Its `why`. For most abilities that quotes nothing in any release, and needs no attribution of its own.
+[[nodiscard]] Sentence reason_of(const Impairment& impairment);
 /// The command that shows the cause, to be run on the impaired node.
 [[nodiscard]] std::string diagnosis_of(const Impairment& impairment);
 

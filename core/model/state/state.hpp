@@ -65,7 +65,7 @@ enum class OpStatus : std::uint8_t {
 struct OpOutcome {
   OpStatus status = OpStatus::done;
   std::int32_t exit_code = 0;  ///< OCF exit code (agents.md 1.3)
-  std::string reason;          ///< exit reason of the agent, at most 512 bytes, escaped
+  Sentence reason;             ///< exit reason of the agent, at most 512 bytes, escaped
   std::int64_t unix_ms = 0;    ///< when it ended, display only
   std::int64_t took_ms = 0;
   /// Probe, monitor: what was looked at is what the last start on that node made, with an agent or parameters that are
@@ -81,7 +81,7 @@ struct OpOutcome {
 struct PendingOp {
   OpId id;
   Action action = Action::probe;
-  std::string why;
+  Sentence why;
   friend bool operator==(const PendingOp&, const PendingOp&) = default;
 };
 
@@ -309,7 +309,7 @@ struct FenceEvent {
   FenceAction action{};
   FenceOutcome outcome = FenceOutcome::pending;
   std::string device;
-  std::string detail;
+  Sentence detail;
   std::uint32_t attempts = 0;
   std::int64_t unix_ms = 0;
   bool manual = false;  ///< an administrator confirmed that it is off; `id` is then that of the evidence
@@ -324,7 +324,7 @@ inline constexpr const char* manual_confirmation_device = "a human";
 struct DeviceSeen {
   bool healthy = false;
   std::uint64_t fingerprint = 0;  ///< of the settings that were checked (core/fencing/device.hpp)
-  std::string detail;             ///< why not; display only
+  Sentence detail;                ///< why not; display only
   /// Of a device that is asked for its machines: the nodes whose plugs its list has had, ascending. Absent: no list
   /// yet.
   std::optional<std::vector<NodeId>> listed;

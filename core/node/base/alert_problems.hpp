@@ -12,17 +12,17 @@ namespace duet {
 class AlertProblems {
  public:
   /// set_own() keeps as many problems as a heartbeat can carry. Both setters return whether anything has changed.
-  bool set_own(std::vector<std::string> problems);
-  bool set_peer(NodeId peer, const std::vector<std::string>& problems);
+  bool set_own(std::vector<Sentence> problems);
+  bool set_peer(NodeId peer, const std::vector<Sentence>& problems);
 
-  [[nodiscard]] const std::vector<std::string>& own() const { return own_; }
+  [[nodiscard]] const std::vector<Sentence>& own() const { return own_; }
   /// This node's problems, and the peer's while the peer is in the cluster.
-  [[nodiscard]] std::vector<std::string> current(const ClusterState& state) const;
+  [[nodiscard]] std::vector<Sentence> current(const ClusterState& state) const;
 
  private:
-  std::vector<std::string> own_;
+  std::vector<Sentence> own_;
   NodeId peer_;
-  std::vector<std::string> of_peer_;
+  std::vector<Sentence> of_peer_;
 };
 
 }  // namespace duet

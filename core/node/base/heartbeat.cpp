@@ -231,7 +231,7 @@ void Heartbeat::report_turn(const TurnReport& report) {
   if (std::exchange(reports_.turn, report) != report) send_now();
 }
 
-void Heartbeat::report_alert_problems(const std::vector<std::string>& problems) {
+void Heartbeat::report_alert_problems(const std::vector<Sentence>& problems) {
   if (alert_problems_.set_own(problems)) step_.status_changed();
 }
 

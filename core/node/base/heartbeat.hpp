@@ -82,8 +82,8 @@ class Heartbeat : public Component {
   [[nodiscard]] const Fitness& fitness_of(NodeId id) const {
     return id == self() ? reports_.fitness : state_.node(id).fitness;
   }
-  void report_alert_problems(const std::vector<std::string>& problems);
-  [[nodiscard]] std::vector<std::string> alert_problems() const { return alert_problems_.current(state_); }
+  void report_alert_problems(const std::vector<Sentence>& problems);
+  [[nodiscard]] std::vector<Sentence> alert_problems() const { return alert_problems_.current(state_); }
   /// For display: when the peer has joined, which may be before this process began.
   [[nodiscard]] std::optional<Instant> peer_joined_at() const { return peer_joined_at_; }
   [[nodiscard]] const TickGaps& peer_gaps() const { return peer_gaps_; }

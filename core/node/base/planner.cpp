@@ -44,7 +44,7 @@ bool Planner::is_routine(const StreamMessage& message) const {
 
 PolicyInput Planner::input() const {
   const auto& unsafe = transport_.findings();
-  return {config_.effective(), state_, view_.may_decide(), unsafe.empty() ? std::string{} : unsafe.front().text};
+  return {config_.effective(), state_, view_.may_decide(), unsafe.empty() ? "" : unsafe.front().text};
 }
 
 void Planner::poll() {

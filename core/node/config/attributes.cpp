@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "core/agentapi/secrets.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/invariant.hpp"
@@ -11,6 +12,7 @@
 #include "core/base/mutant.hpp"
 #include "core/model/config/ties.hpp"
 #include "core/model/options/node_health.hpp"
+#include "core/model/reports/public_text.hpp"
 #include "core/model/state/node_attributes.hpp"
 #include "core/model/state/script_state.hpp"
 
@@ -22,6 +24,12 @@ constexpr std::size_t deletions_released_at_once = 32;
 
 bool needs_receipt(const AttributeWrite& write) {
   return !ends_with_boot(write.key.kind) || !write.value;
+}
+
+Sentence attribute_value(const ClusterConfig& config, const std::string& name, const std::string& value) {
+  const bool is_public =
+      is_script_attribute(name) || (!is_secret(name) && PublicText{config}.attribute(name, value) == value);
+  return is_public ? vouched(value) : quotation(value);
 }
 
 }  // namespace
@@ -102,7 +110,9 @@ void AttributeStore::write_anew(const WriteAttribute& request, const BootId& boo
   step_.log(Level::info,
             formatted("attribute {}{} ", escape_line(key.name, 80),
                       key.kind == AttributeKind::cluster ? "" : " of " + name_of(key.node)),
-            request.value ? "is now " + escape_line(*request.value, 200) : "is deleted");
+            request.value
+                ? worded("is now {}", attribute_value(config_.effective(), key.name, *request.value).escaped(200))
+                : worded("is deleted"));
   step_.status_changed();
 }
 
@@ -167,14 +177,19 @@ void AttributeStore::record_as_cause(const AttributeWrite& write) {
     if (std::ranges::none_of(resource.on, [](const auto& place) { return place.second.pending.has_value(); }))
       readers.push_back(id);
   }
-  std::string text = escape_line(key.name, 80) + " is now " + escape_line(write.value.value_or("unset"), 80);
+  Sentence text;
+
   for (const Tracker& tracker : is_script_attribute(key.name) ? trackers_of(config) : std::vector<Tracker>{}) {
     if (tracker.is_implied() || tracker.attribute() != key.name || !write.value) continue;
     readers.push_back(tracker.owner);
-    text = verdict_sentence(tracker, TrackerVerdict::read(*write.value), name_of(key.node));
+    text = vouched(verdict_sentence(tracker, TrackerVerdict::read(*write.value), name_of(key.node)));
   }
   const bool concerns_all = key.name.starts_with(health_prefix) && has_health_strategy(config);
   if (readers.empty() && !concerns_all) return;
+  if (text.empty()) {
+    text = worded("{} is now {}", vouched(key.name).escaped(80),
+                  attribute_value(config, key.name, write.value.value_or("unset")).escaped(80));
+  }
   events_.record_trigger({.kind = EventKind::node, .node = key.node},
                          {EventAction::check, EventResult::requested, text},
                          concerns_all ? std::nullopt : std::optional{related_primitives(config, readers)});

@@ -10,6 +10,7 @@
 #include "core/base/url_text.hpp"
 #include "core/model/config/clone.hpp"
 #include "core/model/config/ties.hpp"
+#include "core/model/reports/public_text.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/starting.hpp"
 
@@ -188,7 +189,8 @@ void ConfigReplicator::commit_prepared(StateWriter& writer) {
                          .detail = hide_webhook_paths(prepared.entry.command),
                          .commit = prepared.entry.position.index,
                          .author = prepared.entry.author};
-  step_.log(Level::info, "", event_text(facts));
+  step_.log(Level::info, formatted("commit {}: ", facts.commit),
+            PublicText{config_.committed()}.command_sentence(facts.detail));
   events_.record_trigger({.kind = EventKind::configuration, .node = prepared.origin}, facts,
                          affected_primitives(before, config_.committed()));
   if (!waits) acknowledge();

@@ -9,6 +9,7 @@
 #include "core/base/limits.hpp"
 #include "core/codec/stream_codec.hpp"
 #include "core/model/options/option_names.hpp"
+#include "core/model/reports/public_text.hpp"
 #include "core/replica/membership.hpp"
 
 namespace duet::node {
@@ -145,7 +146,8 @@ void OverrideCommitter::poll() {
       config = std::move(*edited);
     } else if (edited.error().code != Errc::unchanged) {  // a commit is atomic: the others would fail with it
       step_.log(Level::error, "",
-                formatted("the emergency change '{}' is dropped: {}", request.command, edited.error().what));
+                worded("the emergency change '{}' is dropped: {}", PublicText{config}.command_sentence(request.command),
+                       quotation(edited.error().what)));
       continue;
     }
     fitting.push_back(request);
@@ -176,7 +178,7 @@ void OverrideCommitter::finish(std::uint64_t number, const std::optional<Error>&
     return requests_.refuse_unsent_edits(*error);  // they wait behind the overrides, and would fare no better
   }
   if (error && error->code != Errc::unchanged) {
-    step_.log(Level::error, "an emergency change could not be committed: ", error->what);
+    step_.log(Level::error, "an emergency change could not be committed: ", quotation(error->what));
   }
   drop_oldest(std::exchange(proposal_, std::nullopt)->count);
 }

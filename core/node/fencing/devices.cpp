@@ -133,8 +133,8 @@ void DeviceMonitor::note_order(const FencerNote& result) {
   Device& device = found->second;
   if (result.ok && result.step == "off") device.order_fault.clear();
   if (!result.device_failed) return;
-  device.order_fault = formatted("the power-off of {} {}: {}", result.request.target_name,
-                                 result.step == "off" ? "failed" : "was not confirmed", result.text);
+  device.order_fault = worded("the power-off of {} {}: {}", vouched(result.request.target_name),
+                              vouched(result.step == "off" ? "failed" : "was not confirmed"), result.text);
   device.checked = now();
   device.due = std::min(device.due, now() + check_again_first);
 }
@@ -146,7 +146,7 @@ void DeviceMonitor::note_failed_test(const ObjectId& id, const TrialFinding& fin
   device.due = now();
   if (finding.fault != TrialFault::no_answer || !device.order_fault.empty()) return;
   hosts_.note_error(id, finding.said);
-  device.order_fault = "it did not answer a test";
+  device.order_fault = worded("it did not answer a test");
   device.checked = now();
 }
 
@@ -205,12 +205,12 @@ void DeviceMonitor::on_fence_agent_ended(const RunEnded& ended) {
 }
 
 /// A device that answers may still be unusable.
-std::optional<std::string> DeviceMonitor::fault_of(const FenceDevice& config, const OpOutcome& monitor) const {
+std::optional<Sentence> DeviceMonitor::fault_of(const FenceDevice& config, const OpOutcome& monitor) const {
   if (const auto flaw = device_flaw(config_.effective(), config, find_agent(fencer_.agents(), config.agent))) {
-    return formatted("{}; {}", flaw->text, flaw->fix);
+    return vouched(flaw->text_with_fix());
   }
-  if (const std::string error = unfencer_.error_of(config.id); !error.empty()) {
-    return "unfencing failed, so no resource starts on this node: " + error;
+  if (const Sentence error = unfencer_.error_of(config.id); !error.empty()) {
+    return worded("unfencing failed, so no resource starts on this node: {}", error);
   }
   if (exited_with(monitor, 0)) return std::nullopt;
   return monitor.reason;

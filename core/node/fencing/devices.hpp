@@ -65,7 +65,7 @@ class DeviceMonitor : public Component {
     bool reported = false;                        ///< `health` was sent in the current epoch
     bool refuted = false;                         ///< as last reported
     KnownHosts::Host host = {};                   ///< likewise
-    std::string order_fault = {};                 ///< why a power-off or a test has failed since the last check
+    Sentence order_fault = {};                    ///< why a power-off or a test has failed since the last check
     PlugVerdict verdict = {};                     ///< includes `order_fault`
   };
   /// The parts of a report that are only for display.
@@ -78,7 +78,7 @@ class DeviceMonitor : public Component {
   void begin_checks();
   void send_reports();
   void store_verified();
-  [[nodiscard]] std::optional<std::string> fault_of(const FenceDevice& config, const OpOutcome& monitor) const;
+  [[nodiscard]] std::optional<Sentence> fault_of(const FenceDevice& config, const OpOutcome& monitor) const;
   void check_ended(const FenceDevice& config, Device& device, const RunEnded& ended);
   void ask_for_list(const FenceDevice& config, Device& device);
   void ask_for_host(const ObjectId& id, Device& device, NodeId peer);

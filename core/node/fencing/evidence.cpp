@@ -7,6 +7,7 @@
 #include "core/base/limits.hpp"
 #include "core/base/mutant.hpp"
 #include "core/base/text.hpp"
+#include "core/message/sentences.hpp"
 #include "core/model/reports/outcome_text.hpp"
 
 namespace duet::node {
@@ -41,7 +42,7 @@ void EvidenceLog::on_boot_known() {
   writer_.set_solo(true);
   peer_.note_common_join();
   step_.log(Level::info, formatted("this node now accepts changes on its own: {} is down ", name_of(*other)),
-            "(" + evidence->detail + ")");
+            worded("({})", detail_of(*evidence)));
 }
 
 Evidence EvidenceLog::create(EvidenceKind kind, NodeId node, const BootId& boot, std::string detail) {
@@ -175,7 +176,7 @@ bool EvidenceLog::apply(const Evidence& evidence) {
   trace(evidence);
   turns_.claim_first_slot();
   step_.log(Level::notice, formatted("{} is down: {} ", name_of(evidence.node), evidence_words(evidence.kind)),
-            "(" + evidence.detail + ")");
+            worded("({})", detail_of(evidence)));
   events_.evidence(evidence);
   // While corosync still has the dead node, or forms its ring anew, this node does not wait for it. A node
   // that has left is not dead, and its next duetd joins through the stream.

@@ -94,7 +94,7 @@ void KnownHosts::on_config_changed() {
   store();
 }
 
-std::string KnownHosts::status_ended(const ObjectId& device, const RunEnded& ended) {
+Sentence KnownHosts::status_ended(const ObjectId& device, const RunEnded& ended) {
   if (exited_with(ended.outcome, status_on)) {
     said_on(device, ended.output);
   } else if (exited_with(ended.outcome, status_off)) {
@@ -135,7 +135,7 @@ void KnownHosts::note_error(const ObjectId& device, const std::string& error) {
   }
 }
 
-std::string KnownHosts::failed(const ObjectId& device, const std::string& error) {
+Sentence KnownHosts::failed(const ObjectId& device, const Sentence& error) {
   note_error(device, error);
   return explain(device, error);
 }
@@ -148,13 +148,13 @@ void KnownHosts::read(FencerNote& note) {
   note.text = failed(note.device, note.text);
 }
 
-std::string KnownHosts::explain(const ObjectId& device, const std::string& error) const {
+Sentence KnownHosts::explain(const ObjectId& device, const Sentence& error) const {
   const Host host = of_peer(device);
   const auto peer = config_.peer();
   if (!host.silent || !peer) return error;
-  const std::string silence = silent_host_text(host.address, name_of(*peer));
+  const Sentence silence = vouched(silent_host_text(host.address, name_of(*peer)));
   const HostSign sign = sign_in_error(error, host.address);
-  if (sign == HostSign::nobody_answers) return formatted("{}: {}", silence, error);
+  if (sign == HostSign::nobody_answers) return worded("{}: {}", silence, error);
   return sign == HostSign::others_answer ? silence : error;  // another host rightly does not know the machine
 }
 

@@ -32,13 +32,13 @@ class KnownHosts : public Component {
   void load(const StoreImage& stored);
 
   /// The device was asked for the peer's power state. Returns its error as people should read it, if it gave none.
-  std::string status_ended(const ObjectId& device, const RunEnded& ended);
+  Sentence status_ended(const ObjectId& device, const RunEnded& ended);
   /// Any other call of the device has succeeded.
   void passed(const ObjectId& device);
   /// A call of the device has failed.
   void note_error(const ObjectId& device, const std::string& error);
   /// The same, and returns the error as people should read it.
-  [[nodiscard]] std::string failed(const ObjectId& device, const std::string& error);
+  [[nodiscard]] Sentence failed(const ObjectId& device, const Sentence& error);
   /// Does both for a step of a fencing, and rewords its error.
   void read(FencerNote& note);
   /// What the peer has found out about this node's host.
@@ -48,7 +48,7 @@ class KnownHosts : public Component {
   [[nodiscard]] std::optional<DeviceStep> step_of(const ObjectId& device) const;
   [[nodiscard]] Host of_peer(const ObjectId& device) const;
   /// The last error of the fencing as people should read it.
-  [[nodiscard]] std::string explain_order(const std::string& error) const { return explain(ordered_, error); }
+  [[nodiscard]] Sentence explain_order(const Sentence& error) const { return explain(ordered_, error); }
   [[nodiscard]] std::vector<NodeHost> all() const;
 
   void on_config_changed() override;
@@ -60,7 +60,7 @@ class KnownHosts : public Component {
   };
   void said_on(const ObjectId& device, std::string_view output);
   [[nodiscard]] std::optional<std::uint64_t> outlet_of(const ObjectId& device) const;
-  [[nodiscard]] std::string explain(const ObjectId& device, const std::string& error) const;
+  [[nodiscard]] Sentence explain(const ObjectId& device, const Sentence& error) const;
   void store();
 
   std::map<ObjectId, Known> of_peer_;  ///< by device

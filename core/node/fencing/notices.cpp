@@ -155,7 +155,7 @@ void PowerStateCheck::end_check() {
 
 std::optional<FenceRequest> PowerStateCheck::cause() const {
   if (!check_ || !check_->steps.empty()) return std::nullopt;
-  return FenceRequest{check_->target, name_of(check_->target), check_->boot, CauseKind::notice, check_->text};
+  return FenceRequest{check_->target, name_of(check_->target), check_->boot, CauseKind::notice, vouched(check_->text)};
 }
 
 void PowerStateCheck::on_executor_connected(const ExecWelcome& /*welcome*/) {

@@ -164,13 +164,13 @@ const DeviceStep* PlugCheck::stale_step(const ObjectId& device) const {
 }
 
 PlugVerdict PlugCheck::verdict(const ObjectId& device) const {
-  if (const DeviceStep* step = stale_step(device)) return {false, stale_plug_text(*step, peer_name_)};
+  if (const DeviceStep* step = stale_step(device)) return {false, vouched(stale_plug_text(*step, peer_name_))};
   PlugVerdict found;
   if (!is_member_) return found;
   bool any_off = false;
   for (const auto& [id, outlet] : outlets_) {
     if (id.first != device) continue;
-    if (!outlet.error.empty()) return {false, formatted("no power state of {}: {}", peer_name_, outlet.error)};
+    if (!outlet.error.empty()) return {false, worded("no power state of {}: {}", vouched(peer_name_), outlet.error)};
     found.awaits_status = found.awaits_status || !outlet.ended;
     any_off = any_off || outlet.off;
   }

@@ -17,7 +17,7 @@ namespace duet::node {
 /// What is known about a device's ability to fence the peer, apart from its monitor.
 struct PlugVerdict {
   bool awaits_status = false;
-  std::string fault = {};
+  Sentence fault = {};
   friend bool operator==(const PlugVerdict&, const PlugVerdict&) = default;
 };
 
@@ -62,7 +62,7 @@ class PlugCheck : public Component {
     std::optional<Instant> ended = {};  ///< the end of the last query about this boot
     Duration pause{0};                  ///< until the next query; 0 after an "on"
     std::optional<OffSpan> off = {};
-    std::string error = {};  ///< why the last query failed
+    Sentence error = {};  ///< why the last query failed
   };
   using OutletId = std::pair<ObjectId, std::uint64_t>;
   [[nodiscard]] static OutletId id_of(const DeviceStep& step) { return {step.device, outlet_digest(step)}; }

@@ -50,7 +50,7 @@ void UnfenceController::poll(NodeId other) {
     if (note.repeated) continue;
     const bool ok = note.error.empty();
     const EventFacts facts{EventAction::unfence, ok ? EventResult::ok : EventResult::failed, note.error};
-    step_.log(ok ? Level::notice : Level::error, note.device + ": ", event_text(facts));
+    step_.log(ok ? Level::notice : Level::error, note.device + ": ", event_sentence(facts));
     events_.record({.kind = EventKind::node, .node = self(), .subject = note.device}, facts);
     devices_.check_now(note.device);
   }

@@ -59,7 +59,7 @@ void EmergencyCommands::confirm_fenced(ClientId client, NodeId target) {
                                    .action = FenceAction::off,
                                    .outcome = FenceOutcome::succeeded,
                                    .device = manual_confirmation_device,
-                                   .detail = "confirmed by an administrator",
+                                   .detail = worded("confirmed by an administrator"),
                                    .attempts = 1,
                                    .unix_ms = step_.wall().unix_ms,
                                    .manual = true});

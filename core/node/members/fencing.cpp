@@ -41,16 +41,16 @@ void FenceController::poll(NodeId target) {
 void FenceController::execute(NodeId target, ExecRequest request) {
   const auto* call = std::get_if<RunFenceAgent>(&request);
   if (call != nullptr && call->agent == sbd_agent && (call->action == "reboot" || call->action == "off")) {
-    if (std::string why = sbd_.obstacle(target); !why.empty()) return fail_call(call->run, std::move(why));
+    if (const std::string why = sbd_.obstacle(target); !why.empty()) return fail_call(call->run, why);
     sbd_run_ = call->run;
   }
   step_.execute(std::move(request));
 }
 
-void FenceController::fail_call(std::uint64_t run, std::string why) {
+void FenceController::fail_call(std::uint64_t run, const std::string& why) {
   OpOutcome outcome;
   outcome.status = OpStatus::error;
-  outcome.reason = std::move(why);
+  outcome.reason = vouched(why);
   fencer_.ended(run, outcome, now());
   step_.wake_at(now() + 1ms);  // for the next level
 }
@@ -90,7 +90,7 @@ FenceEvent FenceController::history_event(const FencerNote& note, FenceOutcome o
 void FenceController::reword(FencerNote& note) {
   hosts_.read(note);
   if (note.kind == FencerNote::Kind::cancelled && evidence_.is_confirming())
-    note.text = "an administrator has confirmed that it is off";
+    note.text = worded("an administrator has confirmed that it is off");
 }
 
 void FenceController::report(const FencerNote& note) {
@@ -182,7 +182,7 @@ void FenceController::end_sbd_wait(NodeId target) {
   if (!sbd_wait_) return;
   if (now() < sbd_wait_->until) return step_.wake_at(sbd_wait_->until);
   const RunEnded ended = std::exchange(sbd_wait_, std::nullopt)->ended;
-  if (std::string why = sbd_.reported_flaw(target); !why.empty()) return fail_call(ended.run, std::move(why));
+  if (const std::string why = sbd_.reported_flaw(target); !why.empty()) return fail_call(ended.run, why);
   fencer_.ended(ended.run, ended.outcome, now());
 }
 

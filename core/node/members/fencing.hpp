@@ -43,7 +43,7 @@ class FenceController : public Component {
   };
   void end_sbd_wait(NodeId target);
   void execute(NodeId target, ExecRequest request);
-  void fail_call(std::uint64_t run, std::string why);
+  void fail_call(std::uint64_t run, const std::string& why);
   void record_evidence(NodeId target);
   void reword(FencerNote& note);
   void report(const FencerNote& note);

@@ -60,7 +60,7 @@ void LeaveInquiry::answered(const FarewellAnswered& answer) {
   if (std::exchange(has_told_refusal_, true)) return;
   step_.log(Level::notice,
             formatted("{} had left cleanly, but does not confirm that it has stayed out: ", name_of(leave_->node)),
-            answer.farewell ? "another duetd has run there" : answer.farewell.error().what);
+            vouched(answer.farewell ? "another duetd has run there" : answer.farewell.error().what));
 }
 
 void LeaveInquiry::renew() {

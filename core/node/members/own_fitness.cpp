@@ -92,8 +92,8 @@ void OwnFitness::judge_devices(Fitness& fitness) const {
   bool any_fails = false;
   for (const FenceDevice& device : config.devices) {
     any_fails = any_fails || fails(device);
-    if (const std::string error = unfencer_.error_of(device.id); !error.empty()) {
-      fitness.add({Ability::unfence, formatted("{}: {}", device.id, error)});
+    if (const Sentence error = unfencer_.error_of(device.id); !error.empty()) {
+      fitness.add({Ability::unfence, worded("{}: {}", vouched(device.id), error)});
     }
   }
   const auto other = config_.peer();
@@ -115,9 +115,7 @@ bool OwnFitness::fails(const FenceDevice& device) const {
 void OwnFitness::log_changes(const Fitness& before, const Fitness& after) {
   for (const Impairment& one : after.impairments) {
     if (std::ranges::contains(before.impairments, one)) continue;
-    const std::string line = impairment_text(name_of(self()), one);
-    const std::size_t own = is_in_own_words(one.ability) ? line.size() : line.rfind(one.why);
-    step_.log(Level::warning, line.substr(0, own), line.substr(own));
+    step_.log(Level::warning, impairment_text(name_of(self()), {one.ability, "", one.imminent}), reason_of(one));
   }
   const std::vector<ServiceNote> known = before.readiness.value_or(Readiness{}).faults;
   const std::vector<ServiceNote> found = after.readiness.value_or(Readiness{}).faults;

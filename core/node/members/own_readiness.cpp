@@ -89,7 +89,7 @@ std::optional<Readiness> OwnReadiness::report() const {
     const bool is_reference = reference_node(config_.effective(), state_, file.first) == self();
     if (!follows_rollout && (is_reference || now() - since < file_grace)) continue;
     const std::string text = file_difference_text(file.second, name_of(*config_.peer()));
-    report->faults.push_back({.resource = file.first, .text = text, .is_doubt = true});
+    report->faults.push_back({.resource = file.first, .text = vouched(text), .is_doubt = true});
   }
   for (const ServiceNote& fault : report ? of_rehearsal_ : std::vector<ServiceNote>{}) {
     // duet-execd knows more about a missing interface or carrier.

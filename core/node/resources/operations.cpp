@@ -146,7 +146,7 @@ void OperationRunner::apply(StateWriter& writer, NodeId sender, const OpResult& 
 
 void OperationRunner::hinted(const ResourceHint& hint) {
   if (hint.network_back) return retries_.network_is_back(hint.resource);
-  step_.log(Level::notice, hint.resource + ": ", hint.what + "; checking");
+  step_.log(Level::notice, hint.resource + ": ", worded("{}; checking", hint.what));
   events_.hint(hint);
   if (plan_status_.is_postponed()) plan_status_.invalidate();
   executor_.hint(hint.resource, now());

@@ -7,6 +7,7 @@
 #include "core/base/mutant.hpp"
 #include "core/policy/starting.hpp"
 #include "core/policy/takeover.hpp"
+#include "core/policy/trouble.hpp"
 #include "core/replica/membership.hpp"
 
 namespace duet::node {
@@ -37,7 +38,8 @@ bool OrderDispatcher::may_give(const PlannedOp& op) {
 
 void OrderDispatcher::give(const PlannedOp& op) {
   const OpId id{state_.stream_epoch, ++sequence_, self()};
-  Order order{id, op.resource, op.node, op.action, config_.entry().position, op.why.text, op.step};
+  Order order{
+      id, op.resource, op.node, op.action, config_.entry().position, policy::attributed(op.why.text, state_), op.step};
   incidents_.explain(order, op.why, planner_.plan());
   if (!channel_.send(std::move(order))) return;
   undelivered_.insert({op.resource, op.node});

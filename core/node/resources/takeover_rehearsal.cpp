@@ -75,7 +75,7 @@ std::vector<ServiceNote> TakeoverRehearsal::faults() const {
   std::vector<ServiceNote> faults;
   for (const auto& [id, trouble] : troubles_) {
     if (trouble.is_repeated)
-      faults.push_back({.resource = id, .text = trouble.text, .is_doubt = true, .bars_takeover = true});
+      faults.push_back({.resource = id, .text = vouched(trouble.text), .is_doubt = true, .bars_takeover = true});
   }
   return faults;
 }

@@ -106,7 +106,7 @@ struct AdminAsked {
 };
 /// What keeps this node from delivering alerts now, one sentence each.
 struct AlertsReported {
-  std::vector<std::string> problems;
+  std::vector<Sentence> problems;
 };
 /// What the free space and the state of the file systems mean for this node.
 struct DisksChecked {
@@ -172,7 +172,7 @@ struct Answer {
 struct LogLine {
   LogLevel level = LogLevel::info;
   std::string text;
-  std::size_t quote_length = 0;  ///< of the end of `text` that can quote a user or a program
+  Sentence rest = {};  ///< the end of `text`, if that can quote a user or a program
 };
 /// For the checkers.
 struct Trace {

@@ -34,10 +34,9 @@ class StepContext {
   void emit(Command command) { commands_.push_back(std::move(command)); }
   void execute(ExecRequest request) { emit(Execute{std::move(request)}); }
   void log(Level level, std::string text) { emit(LogLine{level, std::move(text)}); }
-  /// `quote` ends the line. The journal gets of it only what PublicText::sentence() allows.
-  void log(Level level, const std::string& text, const std::string& quote) {
-    emit(LogLine{level, text + quote, quote.size()});
-  }
+  /// `rest` ends the line. The journal gets it without its quotations.
+  void log(Level level, const std::string& text, const Sentence& rest) { emit(LogLine{level, text + rest, rest}); }
+  void log(Level level, const std::same_as<Sentence> auto& text) = delete;  // it would count as Duet's own words
   void trace(TraceKind kind, TraceText text);
 
   /// A past time is ignored: every step polls everything, so overdue work must be waiting for another event.

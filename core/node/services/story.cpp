@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <array>
 
-#include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/model/config/ties.hpp"
 
@@ -53,15 +52,20 @@ EventFacts job_facts(const PlannedJob& job) {
   if (job.state == PlannedJob::State::succeeded) std::tie(facts.result, end) = std::pair{EventResult::ok, "succeeded"};
   if (job.state == PlannedJob::State::failed) std::tie(facts.result, end) = std::pair{EventResult::failed, "failed"};
   const std::string& more = job.error ? job.error->what : job.summary;
-  facts.detail = formatted("{} {}{}{}", job.title, end, more.empty() ? "" : ": ", more);
+  facts.detail = vouched(formatted("{} {}{}{}", job.title, end, more.empty() ? "" : ": ", more));
   if (job.kind == PlannedJob::Kind::reboot && job.error && !job.error->why.empty())
-    facts.detail += ": " + escape_line(job.error->why, 200);
+    facts.detail += worded(": {}", quotation(job.error->why).escaped(200));
   return facts;
 }
 
 EventFacts fencing_facts(const FencerNote& note) {
   const auto facts = [&](EventAction action, EventResult result) {
-    return EventFacts{.action = action, .result = result, .detail = note.text, .fence_action = note.request.action};
+    return EventFacts{
+        .action = action,
+        .result = result,
+        .detail = note.text,
+        .fence_action = note.request.action,
+        .is_final = note.kind == FencerNote::Kind::failed && note.request.cause == CauseKind::administrator};
   };
   const EventResult of_agent = note.ok ? EventResult::ok : EventResult::failed;
   switch (note.kind) {
@@ -185,7 +189,7 @@ void EventLog::fencing(const FencerNote& note, const std::string& target_name) {
   if (const auto at = facts.detail.find(target_words); note.kind == FencerNote::Kind::delay && at != std::string::npos)
     facts.detail.replace(at, target_words.size(), target_name);
   event.text = event_text(facts);
-  if (first) event.reason = kind == CauseKind::lost ? "unreachable" : note.text;
+  if (first) event.reason = kind == CauseKind::lost ? worded("unreachable") : note.text;
   if (note.attempt > 1 && timeline_.has(event)) return;  // fencing is retried without end; each failure shows once
   const std::uint64_t number = record(std::move(event), std::move(facts));
   if (first) std::tie(earlier.fencing, fencing_cause_) = std::pair{number, kind};

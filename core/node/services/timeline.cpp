@@ -27,25 +27,22 @@ enum Sort : std::uint8_t {
 constexpr std::array<std::size_t, 6> sort_shares{250, 200, 150, 200, OutageRecord::kept, OutageRecord::kept};
 static_assert(std::accumulate(sort_shares.begin(), sort_shares.end(), std::size_t{0}) == limits::events);
 
-void cut_text(std::string& text, std::size_t limit) {
-  if (text.size() > limit) text = escape_line(text, limit);
-}
-
 }  // namespace
 
 Timeline::Timeline(std::vector<ClusterEvent> earlier) {
   for (ClusterEvent& event : earlier) {
     // An older version may have stored it.
     event.text = hide_webhook_paths(event.text);
-    if (event.facts) event.facts->detail = hide_webhook_paths(event.facts->detail);
+    if (event.facts) event.facts->detail = event.facts->detail.reworded(hide_webhook_paths);
     keep(std::move(event));
   }
 }
 
 std::uint64_t Timeline::add(ClusterEvent event) {
   event.number = last_ + 1;
-  cut_text(event.text, limits::reason_length);
-  if (event.facts) cut_text(event.facts->detail, limits::event_detail_length);
+  if (event.text.size() > limits::reason_length) event.text = escape_line(event.text, limits::reason_length);
+  if (event.facts && event.facts->detail.size() > limits::event_detail_length)
+    event.facts->detail = event.facts->detail.escaped(limits::event_detail_length);
   keep(std::move(event));
   return last_;
 }

@@ -7,7 +7,6 @@
 #include <set>
 
 #include "core/base/digest.hpp"
-#include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/base/shell_word.hpp"
 #include "core/base/text.hpp"
@@ -54,15 +53,15 @@ ServiceNote address_fault(const ReadinessSubject& subject, const net::Network& n
     if (!address || text.starts_with("127.")) return {};
     const auto connection = net::find_connection(network, *address);
     if (!connection && subject.follows) return {};
-    if (!connection) return {subject.resource, formatted("no interface that is up has the network of {}", text)};
+    if (!connection) return {subject.resource, worded("no interface that is up has the network of {}", vouched(text))};
     link = connection->link;
   }
   if (subject.follows && (link == nullptr || !link->up)) return {};
-  if (link == nullptr) return {subject.resource, formatted("the interface {} does not exist", name)};
+  if (link == nullptr) return {subject.resource, worded("the interface {} does not exist", vouched(name))};
   if (link->usable() || !is_switched_on(subject, check_carrier_name)) return {};
   // The agents bring up an interface that is down.
   return {subject.resource,
-          formatted("the interface {} {}", link->name, link->up ? "has no carrier" : "is down"),
+          worded("the interface {} {}", vouched(link->name), vouched(link->up ? "has no carrier" : "is down")),
           {},
           !link->up};
 }
@@ -143,8 +142,8 @@ class Examiner {
     }
   }
 
-  static std::string note_text(std::string_view text) {
-    return escape_line(text, ServiceNote::text_length - 3);  // "..." may follow
+  static Sentence note_text(const Sentence& text) {
+    return text.escaped(ServiceNote::text_length - 3);  // "..." may follow
   }
 
   void add(ServiceNote fault) {
@@ -159,18 +158,18 @@ class Examiner {
   }
 
   /// The resource could not serve on this node.
-  void fault(const ReadinessSubject& subject, std::string_view text, std::string_view quote = {}) {
-    add({.resource = subject.resource, .text = std::string{text}, .quote = std::string{quote}});
+  void fault(const ReadinessSubject& subject, const Sentence& text, std::string_view quote = {}) {
+    add({.resource = subject.resource, .text = text, .quote = std::string{quote}});
   }
 
   /// Something needs a repair, but the resource may serve all the same.
-  void doubt(const ReadinessSubject& subject, std::string_view text) {
-    add({.resource = subject.resource, .text = std::string{text}, .is_doubt = true});
+  void doubt(const ReadinessSubject& subject, const Sentence& text) {
+    add({.resource = subject.resource, .text = text, .is_doubt = true});
   }
 
   void add_digest(const ReadinessSubject& subject, const std::string& name, const std::string& content) {
     if (found_.files.size() >= Readiness::files_max) {
-      if (!name.empty()) doubt(subject, formatted("the file {} is not compared: at most 64 are", name));
+      if (!name.empty()) doubt(subject, worded("the file {} is not compared: at most 64 are", vouched(name)));
       return;
     }
     found_.files.push_back({subject.resource, name, to_hex(sha256(as_bytes(content)))});
@@ -180,45 +179,51 @@ class Examiner {
     const units::UnitDescription* unit = unit_of(subject);
     if (unit != nullptr && unit->load_state != "loaded" && unit->load_state != "not-found" &&
         subject.agent.may_be_unit()) {
-      return fault(subject, unit->load_state == "masked"
-                                ? formatted("{} is masked; systemctl unmask {}", unit_name_of(subject),
-                                            shell_word(unit_name_of(subject)))
-                                : formatted("systemd cannot load {} ({})", unit_name_of(subject), unit->load_state));
+      return fault(subject,
+                   vouched(unit->load_state == "masked"
+                               ? formatted("{} is masked; systemctl unmask {}", unit_name_of(subject),
+                                           shell_word(unit_name_of(subject)))
+                               : formatted("systemd cannot load {} ({})", unit_name_of(subject), unit->load_state)));
     }
     if (!subject.may_start_at_boot()) examine_boot(subject);
     examine_started_units(subject);
     if (agent_kind(subject.agent) == AgentKind::volume_group)
       add(volume_group_fault(subject, managed_mounts_, machine_));
-    if (is_dlm_agent(subject.agent)) doubt(subject, dlm_fault(subject, machine_));
+    if (is_dlm_agent(subject.agent)) doubt(subject, vouched(dlm_fault(subject, machine_)));
     if (subject.uses_dlm() && std::ranges::none_of(subjects_, is_dlm_agent, &ReadinessSubject::agent))
-      doubt(subject, outside_dlm_fault(machine_));
+      doubt(subject, vouched(outside_dlm_fault(machine_)));
     if (!subject.active) examine_ports(subject);
     examine_configuration(subject);
     if (const auto mount = mount_of(subject); mount && subject.active)
-      doubt(subject, renamed_device_fault(*mount, machine_.root_directory));
+      doubt(subject, vouched_around(renamed_device_fault(*mount, machine_.root_directory), {quotation(mount->device)}));
     if (subject.active) return;
     if (subject.agent.address_parameter() != nullptr && machine_.network)
       add(address_fault(subject, *machine_.network));
     if (unit != nullptr && subject.agent.standard == "systemd") {
       const UnitSurroundings around{[this](const std::string& name) { return describe(name); }, later_,
                                     machine_.root_directory, has_storage_elsewhere_, subject.follows};
-      fault(subject, unmet_need(unit_name_of(subject), *unit, around));
+      fault(subject, vouched(unmet_need(unit_name_of(subject), *unit, around)));
     }
     if (subject.follows) return;
-    if (agent_kind(subject.agent) == AgentKind::file_system)
-      fault(subject, device_fault(subject.parameter("device"), later_));
-    if (unit != nullptr) fault(subject, device_fault(unit->mounted_device, later_));
+    if (agent_kind(subject.agent) == AgentKind::file_system) {
+      const std::string device = subject.parameter("device");
+      fault(subject, vouched_around(device_fault(device, later_), {quotation(device)}));
+    }
+    if (unit != nullptr) fault(subject, vouched(device_fault(unit->mounted_device, later_)));
   }
 
   void examine_started_units(const ReadinessSubject& subject) {
     if (const auto tie = units_.tie_of(subject, false))
-      add({.resource = subject.resource, .text = tie_text(tie->text), .is_doubt = true, .bars_takeover = true});
+      add({.resource = subject.resource,
+           .text = vouched(tie_text(tie->text)),
+           .is_doubt = true,
+           .bars_takeover = true});
     if (subject.may_start_at_boot()) return;
     for (const std::string& name : units_.leftovers_of(subject)) {
       // One that does not run may be a disabled resource, which is no subject.
       if (const auto& unit = describe(name); unit && unit->active_state == "active")
-        return doubt(subject,
-                     formatted("its stop leaves {0} running; add PartOf={1} to {0}", name, unit_name_of(subject)));
+        return doubt(subject, worded("its stop leaves {0} running; add PartOf={1} to {0}", vouched(name),
+                                     vouched(unit_name_of(subject))));
     }
   }
 
@@ -229,7 +234,7 @@ class Examiner {
         !line.empty()) {
       return doubt(
           subject,
-          formatted("/etc/fstab mounts {} outside the cluster; remove that line, or give it noauto alone", line));
+          worded("/etc/fstab mounts {} outside the cluster; remove that line, or give it noauto alone", vouched(line)));
     }
     std::vector<std::string> names = packaged_units(subject.agent, subject.parameters);
     if (!unit_name_of(subject).empty()) names.push_back(unit_name_of(subject));
@@ -237,18 +242,18 @@ class Examiner {
       const auto& unit = describe(name);
       if (!unit || unit->load_state != "loaded") continue;
       if (const AgentTraits& traits = traits_of(subject.agent); traits.shares_pid_file) {
-        return doubt(subject, formatted("a restart of {} would break the cluster's {}; systemctl mask {}", name,
-                                        subject.agent.type, traits.units));
+        return doubt(subject, vouched(formatted("a restart of {} would break the cluster's {}; systemctl mask {}", name,
+                                                subject.agent.type, traits.units)));
       }
       const std::string by_hand = std::string{"/run/duet/"} + open_gate_file;
       if (units::is_gated(*unit) && !is_missing(by_hand, {}, machine_.root_directory))
-        return doubt(subject, formatted("{} can start outside the cluster; rm {}", name, by_hand));
+        return doubt(subject, worded("{} can start outside the cluster; rm {}", vouched(name), vouched(by_hand)));
       const auto cause = units::boot_cause(*unit, [this](const std::string& other) { return describe(other); });
       if (!cause) continue;
-      return doubt(subject, cause->empty()
-                                ? formatted("{} starts at boot, outside the cluster; systemctl disable {}", name,
-                                            shell_word(name))
-                                : formatted("{} is started at boot by {}, outside the cluster", name, *cause));
+      return doubt(subject, vouched(cause->empty()
+                                        ? formatted("{} starts at boot, outside the cluster; systemctl disable {}",
+                                                    name, shell_word(name))
+                                        : formatted("{} is started at boot by {}, outside the cluster", name, *cause)));
     }
   }
 
@@ -292,7 +297,8 @@ class Examiner {
                                           "keep busy; this needs no repair, and a roll-out tests it here too",
                                           provider.empty() ? "another resource" : provider));
     }
-    if (!config) return {subject.resource, TestOutcome::untested, config.error().what, software_of(subject, unit)};
+    if (!config)
+      return {subject.resource, TestOutcome::untested, vouched(config.error().what), software_of(subject, unit)};
     TestSurroundings& around = config->test.surroundings;
     for (const Mount& mount : managed_mounts_) around.storage.push_back(mount.directory);
     around.sees_storage = occasion != Occasion::routine;
@@ -300,15 +306,15 @@ class Examiner {
   }
 
   /// Without the server's own words, which can repeat a secret.
-  std::string failed_test_text(const ReadinessSubject& subject, const TestVerdict& tested) {
+  Sentence failed_test_text(const ReadinessSubject& subject, const TestVerdict& tested) {
     const std::string place = place_of_complaint(tested.software, tested.text);
-    if (!place.empty()) return "its configuration fails the test at " + place;
+    if (!place.empty()) return worded("its configuration fails the test at {}", vouched(place));
     const ConfigTest config = config_test(subject, later_).value_or(ConfigTest{});
     for (const std::string& file : config.files) {
       if (is_missing(file, later_, machine_.root_directory))
-        return formatted("its configuration {} does not exist", file);
+        return worded("its configuration {} does not exist", vouched(file));
     }
-    return "its configuration fails the test";
+    return worded("its configuration fails the test");
   }
 
   void examine_configuration(const ReadinessSubject& subject) {
@@ -340,14 +346,14 @@ class Examiner {
         "", configuration, foreign,
         [this](const net::IpAddress& address) { return can_bind_address(address, *machine_.network, subjects_); },
         read_file(machine_.etc_directory + "/hosts").value_or(""));
-    if (!wrong.empty()) fault(subject, "it cannot bind an address of its configuration", wrong);
+    if (!wrong.empty()) fault(subject, worded("it cannot bind an address of its configuration"), wrong);
   }
 
   void examine_ports(const ReadinessSubject& subject) {
     for (const net::Listener& listener : machine_.listeners) {
       const auto collides = [&](const std::string& wanted) { return endpoints_collide(wanted, listener.endpoint); };
       if (managed_cgroups_.contains(listener.cgroup) || std::ranges::none_of(subject.listeners, collides)) continue;
-      return fault(subject, formatted("its TCP port {0} is taken; ss -ltnp sport = :{0} shows by whom", listener.port));
+      return fault(subject, worded("its TCP port {0} is taken; ss -ltnp sport = :{0} shows by whom", listener.port));
     }
   }
 
@@ -372,15 +378,16 @@ class Examiner {
   TestVerdict run_listed_test(const ReadinessSubject& subject, const std::string& name) {
     const ObjectId& id = subject.resource;
     const auto command = listed_test(name);
-    if (!command) return {id, TestOutcome::failed, command.error().what};
+    if (!command) return {id, TestOutcome::failed, vouched(command.error().what)};
     // The test may need the service to be stopped, but a clone has no idle node.
     if (subject.active && !subject.on_both && !subject.runs_on_peer)
-      return {id, TestOutcome::untested, formatted("the test {} runs only on the idle node", name)};
+      return {id, TestOutcome::untested, worded("the test {} runs only on the idle node", vouched(name))};
     if (later_.contain(command->front()))
-      return {id, TestOutcome::untested, formatted("the test {} is below /run or on the cluster's storage", name)};
+      return {id, TestOutcome::untested,
+              worded("the test {} is below /run or on the cluster's storage", vouched(name))};
     const auto tested = machine_.test({Software::other, *command}, [](std::string_view) { return false; });
-    if (tested) return {id, TestOutcome::passed, command->front()};
-    return {id, TestOutcome::failed, formatted("the test {} fails: {}", name, tested.error().what)};
+    if (tested) return {id, TestOutcome::passed, vouched(command->front())};
+    return {id, TestOutcome::failed, worded("the test {} fails: {}", vouched(name), failure_of_test(tested.error()))};
   }
 
   std::vector<TestVerdict> run_listed_tests(const ReadinessSubject& subject) {
@@ -395,20 +402,20 @@ class Examiner {
     for (const auto& [name, value] : subject.settings) {
       if (!name.starts_with(needed_script_prefix)) continue;
       const auto script = listed_script(list(), name.substr(needed_script_prefix.size())).and_then(prepare_script);
-      if (!script) doubt(subject, script.error().what);
+      if (!script) doubt(subject, vouched(script.error().what));
     }
   }
 
   void digest_listed_files(const ReadinessSubject& subject) {
     for (const std::string& name : listed_names(value_in(subject.settings, ready_files_name))) {
       const auto path = listed_file(subject, name);
-      if (!path) doubt(subject, path.error().what);
+      if (!path) doubt(subject, vouched(path.error().what));
       if (!path || (later_.contain(*path) && !subject.active)) continue;
       const auto content = read_compared(subject.resource, *path, machine_.now, found_.expiring);
       if (content) {
         add_digest(subject, name, *content);
       } else {
-        doubt(subject, content.error().what);
+        doubt(subject, vouched(content.error().what));
       }
     }
   }
@@ -422,7 +429,7 @@ class Examiner {
     const RolledOutQuestion question{subjects_,     list()->places, machine_.rolled_out,
                                      machine_.peer, is_compared,    machine_.now};
     for (const ServiceNote& note : examine_rolled_out(question, found_, news))
-      add({.resource = note.resource, .text = note.text, .is_doubt = true});
+      add({.resource = note.resource, .text = vouched(note.text), .is_doubt = true});
     machine_.learns(news);
   }
 
@@ -434,8 +441,8 @@ class Examiner {
                                     &ReadinessSubject::settings);
     for (const ReadinessSubject& subject : subjects_) {
       if (!names_file(subject.settings, name) && !std::ranges::contains(readers, subject.resource)) continue;
-      doubt(subject, formatted("the roll-out of {} is unfinished; it ends by itself once both nodes answer",
-                               name.substr(name.rfind('/') + 1)));
+      doubt(subject, worded("the roll-out of {} is unfinished; it ends by itself once both nodes answer",
+                            vouched(name.substr(name.rfind('/') + 1))));
     }
   }
 
@@ -486,7 +493,7 @@ TestVerdict test_unit(const std::vector<ReadinessSubject>& subjects, const std::
   // Doctor asks about each unit, and the examiner begins by asking systemd about all of them.
   if (const auto described = machine.unit(unit)) {
     if (const auto config = config_test_of(*described); !config)
-      return {"", TestOutcome::untested, config.error().what};
+      return {"", TestOutcome::untested, vouched(config.error().what)};
   }
   return Examiner{subjects, machine}.test_named_unit(unit);
 }

@@ -3,6 +3,7 @@
 #include "daemon/execd/readiness/service_test.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <filesystem>
 #include <map>
 #include <mutex>
@@ -126,7 +127,11 @@ std::string place_of_complaint(Software software, std::string_view complaint) {
   }
   file = file.substr(0, file.find(':'));
   line = line.substr(0, line.find_first_not_of("0123456789"));
-  return file.empty() || line.empty() ? "" : formatted("{}:{}", file, line);
+  // Readers get the place, so it must be no other part of the complaint.
+  const auto fits_path = [](char c) {
+    return std::isalnum(static_cast<unsigned char>(c)) != 0 || std::string_view{"_.@/+-"}.contains(c);
+  };
+  return file.empty() || line.empty() || !std::ranges::all_of(file, fits_path) ? "" : formatted("{}:{}", file, line);
 }
 
 Result<ProgramEnd> run_test_program(const ServiceTest& test) {

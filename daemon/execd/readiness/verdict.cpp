@@ -52,10 +52,14 @@ std::string_view doubt_about(std::string_view complaint, const ConfigTest& confi
 
 }  // namespace
 
+Sentence failure_of_test(const Error& error) {
+  return error.code == Errc::invalid_config ? quotation(error.what) : vouched(error.what);
+}
+
 TestVerdict judge_configuration(const ObjectId& resource, const ConfigTest& config, const TestCircumstances& now,
                                 const TestRunner& run) {
-  const auto verdict = [&](TestOutcome kind, std::string_view text) {
-    return TestVerdict{resource, kind, std::string{text}, config.test.software, text == may_be_provided};
+  const auto verdict = [&](TestOutcome kind, const Sentence& text) {
+    return TestVerdict{resource, kind, text, config.test.software, text == may_be_provided};
   };
   std::string_view doubt;
   const auto tested = run(config.test, [&](std::string_view complaint) {
@@ -64,12 +68,12 @@ TestVerdict judge_configuration(const ObjectId& resource, const ConfigTest& conf
     return !doubt.empty();
   });
   if (tested)
-    return doubt.empty() ? verdict(TestOutcome::passed, config.test.command.front())
-                         : verdict(TestOutcome::untested, doubt);
+    return doubt.empty() ? verdict(TestOutcome::passed, vouched(config.test.command.front()))
+                         : verdict(TestOutcome::untested, vouched(doubt));
   const Errc code = tested.error().code;
   const bool counts =
       code == Errc::invalid_config || (now.must_end && code != Errc::not_found && code != Errc::refused);
-  return verdict(counts ? TestOutcome::failed : TestOutcome::untested, tested.error().what);
+  return verdict(counts ? TestOutcome::failed : TestOutcome::untested, failure_of_test(tested.error()));
 }
 
 }  // namespace duet::execd

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "core/base/sentence.hpp"
 #include "daemon/execd/readiness/software.hpp"
 #include "daemon/execd/readiness/storage.hpp"
 
@@ -17,7 +18,7 @@ struct TestVerdict {
   ObjectId resource;
   TestOutcome verdict = TestOutcome::untested;
   /// passed: the program. failed: the complaint, which is not for readers. untested: fits "not tested, because ...".
-  std::string text = {};
+  Sentence text = {};
   Software software = Software::other;
   bool lacks_file = false;  ///< untested for a missing file that only the unit's own preparations could provide
 };
@@ -29,6 +30,9 @@ struct TestCircumstances {
   bool has_capabilities = false;                     ///< which the test's account lacks
   bool must_end = false;  ///< a test that hangs, crashes or may not be executed counts as failed
 };
+
+/// The error of a TestRunner. Only a complaint is in the words of the tested program.
+[[nodiscard]] Sentence failure_of_test(const Error& error);
 
 using TestRunner = std::function<Result<void>(const ServiceTest&, const Excuse&)>;
 

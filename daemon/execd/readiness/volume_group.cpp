@@ -30,7 +30,7 @@ class VolumeGroup {
       : subject_{subject}, machine_{machine}, name_{subject.parameter("vgname")} {}
 
   ServiceNote fault(const std::vector<Mount>& managed) {
-    const auto doubt = [&](std::string text) { return ServiceNote{subject_.resource, std::move(text), {}, true}; };
+    const auto doubt = [&](const std::string& text) { return ServiceNote{subject_.resource, vouched(text), {}, true}; };
     if (std::string wrong = subject_.active ? mount_fault(managed) : double_activation_fault(); !wrong.empty())
       return doubt(wrong);
     report_ = vgs("vg_all");
@@ -41,7 +41,7 @@ class VolumeGroup {
       report_ = vgs("vg_all");
     }
     if (!report_) return doubt(report_.error().code == Errc::timeout ? report_.error().what : "");
-    if (std::string wrong = start_fault(); !wrong.empty()) return {subject_.resource, std::move(wrong)};
+    if (const std::string wrong = start_fault(); !wrong.empty()) return {subject_.resource, vouched(wrong)};
     return doubt(has_system_id() && field("NAME") == name_ ? activation_fault() : "");
   }
 

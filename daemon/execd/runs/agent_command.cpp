@@ -23,6 +23,7 @@
 #include "core/model/config/known_agents.hpp"
 #include "core/model/config/virt_agent.hpp"
 #include "core/model/reports/outcome_text.hpp"
+#include "core/model/reports/public_text.hpp"
 #include "core/xvm/host_mark.hpp"
 #include "daemon/execd/common/node_files.hpp"
 #include "platform/clock/clock.hpp"
@@ -91,26 +92,27 @@ OpOutcome forced_outcome(const RunResult& result, std::string_view subject, std:
       break;
     case How::signalled:
       outcome.status = OpStatus::error;
-      outcome.reason = formatted("{} was interrupted by signal {} ({})", action, result.code, strsignal(result.code));
+      outcome.reason =
+          worded("{} was interrupted by signal {} ({})", vouched(action), result.code, vouched(strsignal(result.code)));
       break;
     case How::timed_out:
       outcome.status = OpStatus::timed_out;
-      outcome.reason = formatted("{} did not complete within {}", subject, format_duration(timeout));
+      outcome.reason = worded("{} did not complete within {}", vouched(subject), vouched(format_duration(timeout)));
       break;
     case How::cancelled:
       outcome.status = OpStatus::cancelled;
       break;
     case How::too_many:
       outcome.status = OpStatus::error;
-      outcome.reason = formatted("{} had more than {} processes and was killed", subject, result.code);
+      outcome.reason = worded("{} had more than {} processes and was killed", vouched(subject), result.code);
       break;
     case How::not_executed:
       outcome.exit_code = exec_failure_code(result.code);
       outcome.status = outcome.exit_code == code(OcfExit::installed) ? OpStatus::not_installed : OpStatus::error;
-      outcome.reason = formatted("{} could not be executed: {}", subject, std::strerror(result.code));
+      outcome.reason = worded("{} could not be executed: {}", vouched(subject), vouched(std::strerror(result.code)));
       break;
   }
-  if (result.survivors) outcome.reason += "; some of its processes cannot be killed";
+  if (result.survivors) outcome.reason += worded("; some of its processes cannot be killed");
   return outcome;
 }
 
@@ -160,7 +162,7 @@ std::vector<std::string> secrets_of(const Attributes& parameters, const Settings
 OpOutcome refusal(const Error& error) {
   OpOutcome outcome;
   outcome.unix_ms = wall_now().unix_ms;
-  outcome.reason = escape_line(error.what, 500);
+  outcome.reason = vouched(error.what).escaped(500);
   outcome.status = OpStatus::error;
   outcome.exit_code = code(OcfExit::generic);
   if (error.code == Errc::not_found) {
@@ -237,7 +239,7 @@ OpOutcome agent_outcome(const RunAgent& order, Carrier carrier, const RunResult&
       forced.status = OpStatus::not_installed;
     }
     const std::string error = result.how == How::cancelled ? std::string{} : last_error(result.err);
-    if (!error.empty()) forced.reason += "; its last error: " + error;
+    if (!error.empty()) forced.reason += worded("; its last error: {}", quotation(error));
     return forced;
   }
   OpOutcome outcome = base_outcome(result);
@@ -245,12 +247,12 @@ OpOutcome agent_outcome(const RunAgent& order, Carrier carrier, const RunResult&
     outcome.exit_code = lsb_exit_code(action == "monitor" ? "status" : action, result.code);
   } else {
     outcome.exit_code = ocf_exit_code(result.code);
-    outcome.reason = exit_reason(result.err);
+    outcome.reason = quotation(exit_reason(result.err));
   }
   if (!has_failed(order.action, outcome)) return outcome;
-  if (outcome.reason.empty()) outcome.reason = last_error(result.err);
+  if (outcome.reason.empty()) outcome.reason = quotation(last_error(result.err));
   // Init scripts report on standard output, and so do simple agents.
-  if (outcome.reason.empty()) outcome.reason = last_error(result.out);
+  if (outcome.reason.empty()) outcome.reason = quotation(last_error(result.out));
   return outcome;
 }
 
@@ -285,9 +287,10 @@ OpOutcome fence_outcome(const RunFenceAgent& order, const RunResult& result) {
   const bool answered = result.code == 0 || (order.action == "status" && result.code == 2);
   if (answered) return outcome;
   // fence_xvm tells its errors on stdout, and after some of them the indented list of its options.
-  outcome.reason = last_line(fence_agent_error(up_to_cause(order, result.err)));
-  if (outcome.reason.empty()) outcome.reason = last_line(result.err);
-  if (outcome.reason.empty()) outcome.reason = last_line(without_lists(result.out));
+  std::string said = last_line(fence_agent_error(up_to_cause(order, result.err)));
+  if (said.empty()) said = last_line(result.err);
+  if (said.empty()) said = last_line(without_lists(result.out));
+  outcome.reason = is_virt_agent(order.agent) ? words_of_own_agent(said, order.parameters) : quotation(said);
   return outcome;
 }
 
@@ -330,7 +333,7 @@ bool runs_own_address_agent(const AgentRef& agent, const Settings& settings) {
 OpOutcome voided_outcome(const std::string& reason) {
   OpOutcome voided;
   voided.status = OpStatus::voided;
-  voided.reason = reason;
+  voided.reason = vouched(reason);
   voided.unix_ms = wall_now().unix_ms;
   return voided;
 }
@@ -339,7 +342,7 @@ OpOutcome lost_outcome() {
   OpOutcome outcome;
   outcome.status = OpStatus::error;
   outcome.exit_code = code(OcfExit::generic);
-  outcome.reason = "result lost: the agent's supervisor or the executor was killed";
+  outcome.reason = worded("result lost: the agent's supervisor or the executor was killed");
   outcome.unix_ms = wall_now().unix_ms;
   return outcome;
 }

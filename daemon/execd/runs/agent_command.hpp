@@ -30,7 +30,7 @@ enum class Carrier : std::uint8_t { agent, init_script, unit };
 /// What must not be in the words of an agent that got these parameters.
 [[nodiscard]] std::vector<std::string> secrets_of(const Attributes& parameters, const Settings& settings);
 
-/// The outcome of an order that could not even be begun.
+/// The outcome of an order that could not even be begun. The error must name parameters without their values.
 [[nodiscard]] OpOutcome refusal(const Error& error);
 
 /// The same for a resource. If only an administrator can remove the cause, the status is not_installed, which says
@@ -48,7 +48,7 @@ enum class Carrier : std::uint8_t { agent, init_script, unit };
 [[nodiscard]] bool says_unpromoted(const RunAgent& order, const OpOutcome& outcome);
 /// Whether the outcome is worth an explanation. What follows from it is for duetd to decide.
 [[nodiscard]] bool has_failed(Action action, const OpOutcome& outcome);
-/// The reason of a failure is the agent's exit reason, else its last error.
+/// The reason of a failure is the agent's exit reason, else its last error, as a quotation.
 [[nodiscard]] OpOutcome agent_outcome(const RunAgent& order, Carrier carrier, const RunResult& result);
 
 [[nodiscard]] Result<AgentCommand> fence_command(const RunFenceAgent& order, const Settings& settings);

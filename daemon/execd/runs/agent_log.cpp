@@ -43,9 +43,9 @@ std::size_t hash_of_call(const std::vector<AgentLine>& lines, bool failed) {
 
 }  // namespace
 
-void log_with_reason(log::Level level, const std::string& text, const std::string& reason, const PublicText& filter) {
+void log_with_reason(log::Level level, const std::string& text, const Sentence& reason) {
   if (reason.empty()) return log::write(level, text);
-  log::write_quoting(level, {text + ": " + filter.sentence(reason), text + ": " + reason});
+  log::write_quoting(level, {text + ": " + reason.for_readers(hidden_text), text + ": " + reason});
 }
 
 void AgentLog::write(const Call& call, std::string_view output, Instant now) {

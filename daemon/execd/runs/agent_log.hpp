@@ -7,15 +7,15 @@
 #include <string>
 #include <string_view>
 
+#include "core/base/sentence.hpp"
 #include "core/base/time.hpp"
-#include "core/model/reports/public_text.hpp"
 #include "platform/log/log.hpp"
 #include "platform/log/rate_limit.hpp"
 
 namespace duet::execd {
 
-/// Logs `text` and, if there is one, the reason. The journal gets of the reason what `filter` allows.
-void log_with_reason(log::Level level, const std::string& text, const std::string& reason, const PublicText& filter);
+/// Logs `text` and, if there is one, the reason. The journal gets that without its quotations.
+void log_with_reason(log::Level level, const std::string& text, const Sentence& reason);
 
 class AgentLog {
  public:

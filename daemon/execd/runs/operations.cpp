@@ -15,6 +15,7 @@
 #include "core/codec/exec_codec.hpp"
 #include "core/model/options/stop_time.hpp"
 #include "core/model/reports/outcome_text.hpp"
+#include "core/model/reports/public_text.hpp"
 #include "daemon/execd/runs/agent_limits.hpp"
 #include "daemon/execd/runs/kernel_probe.hpp"
 #include "daemon/execd/runs/run_protocol.hpp"
@@ -87,7 +88,7 @@ void log_end(const RunAgent& order, const OpOutcome& outcome) {
   log_with_reason(quiet ? log::Level::debug : (expected ? log::Level::info : log::Level::warning),
                   formatted("{}: {}, exit code {}, {} ms", title(order), op_status_words(outcome.status),
                             outcome.exit_code, outcome.took_ms),
-                  outcome.reason, {order.resource, order.agent.type});
+                  outcome.reason);
 }
 
 }  // namespace
@@ -268,7 +269,7 @@ void Operations::begin_unit(Operation& operation) {
         const auto found = operations_.find(run);
         if (found == operations_.end()) return;
         if (outcome.status == OpStatus::timed_out && fitness_.fitness().lacks(Ability::reach_systemd)) {
-          outcome.reason += "; systemd does not answer";
+          outcome.reason += worded("; systemd does not answer");
           outcome = excused(found->second.order, outcome);
         }
         conclude(found->second, std::move(outcome));
@@ -307,6 +308,9 @@ void Operations::settle(Operation& operation, RunResult result) {
     result.out = hide_secrets(std::move(result.out), secrets);
   }
   OpOutcome outcome = agent_outcome(order, operation.carrier, result);
+  if (!outcome.reason.empty() && result.how == How::exited && runs_own_address_agent(order.agent, settings_)) {
+    outcome.reason = words_of_own_agent(outcome.reason, starts_.in_force(order).parameters);
+  }
   const bool failed = has_failed(order.action, outcome);
   agent_log_.write({order.resource, std::string{to_string(order.action)}, order.interval > Duration{0}, failed},
                    failed ? result.out + '\n' + result.err : result.err, boot_now());
@@ -314,7 +318,7 @@ void Operations::settle(Operation& operation, RunResult result) {
     log_end(order, outcome);
     outcome.status = OpStatus::done;
     outcome.exit_code = 0;
-    outcome.reason = "the agent has failed, but a query of the kernel finds nothing left (E2)";
+    outcome.reason = worded("the agent has failed, but a query of the kernel finds nothing left (E2)");
   }
   const bool is_cut_short = operation.carrier == Carrier::init_script && outcome.status == OpStatus::timed_out;
   if (is_cut_short && order.action == Action::stop) return continue_as_unit(operation, outcome);
@@ -387,14 +391,14 @@ Result<Place> Operations::make_place(const Operation& operation) {
   return std::unexpected{written.error()};
 }
 
-std::string Operations::doubt(const Operation& operation, const OpOutcome& outcome) const {
+Sentence Operations::doubt(const Operation& operation, const OpOutcome& outcome) const {
   const RunAgent& order = operation.order;
   // A mount that hangs in its system call may still be done when the other node has long mounted the same disk (S1).
   if (says_down(order.action, outcome) && starts_.has_undead(order.resource)) {
-    return "processes left by its start operation cannot be killed";
+    return worded("processes left by its start operation cannot be killed");
   }
   if (says_unpromoted(order, outcome) && starts_.has_undead(order.resource)) {
-    return "processes left by its start or promote operation cannot be killed";
+    return worded("processes left by its start or promote operation cannot be killed");
   }
   // "Not installed" is as good as "not running" where it was never started. Here it was, and nobody has looked.
   const bool unseen = outcome.status == OpStatus::not_installed ||
@@ -402,8 +406,8 @@ std::string Operations::doubt(const Operation& operation, const OpOutcome& outco
                        (outcome.exit_code == not_installed || outcome.exit_code == wrong_arguments));
   const bool probe = order.action == Action::probe && operation.carrier != Carrier::unit;
   if (!probe || !unseen || starts_.find(order.resource) == nullptr) return {};
-  return "it was started here, but its agent cannot check its state: " +
-         (outcome.reason.empty() ? formatted("exit code {}", outcome.exit_code) : outcome.reason);
+  return worded("it was started here, but its agent cannot check its state: {}",
+                outcome.reason.empty() ? worded("exit code {}", outcome.exit_code) : outcome.reason);
 }
 
 void Operations::conclude(Operation& operation, OpOutcome outcome) {
@@ -415,8 +419,11 @@ void Operations::conclude(Operation& operation, OpOutcome outcome) {
   }
   const Action action = operation.order.action;
   if (action == Action::stop) fitness_.set_long_stop(operation.order.resource, Duration{0});
-  const std::string why = doubt(operation, outcome);
-  if (!why.empty()) outcome = refusal({Errc::backend, why});
+  const Sentence why = doubt(operation, outcome);
+  if (!why.empty()) {
+    outcome = refusal({Errc::backend, ""});
+    outcome.reason = why.escaped(500);
+  }
   if (action == Action::probe || action == Action::monitor) {
     outcome.other_parameters = starts_.differs(operation.order);
     if (says_running(action, outcome)) starts_.adopt(operation.order);

@@ -95,7 +95,7 @@ class Operations {
   void clear_up_lost(std::uint64_t run);
   void after_loss(std::uint64_t run, bool died);
   /// Why the resource may run here all the same, though this outcome would let it start elsewhere.
-  [[nodiscard]] std::string doubt(const Operation& operation, const OpOutcome& outcome) const;
+  [[nodiscard]] Sentence doubt(const Operation& operation, const OpOutcome& outcome) const;
   void conclude(Operation& operation, OpOutcome outcome);
   // operations_in_batches.cpp
   [[nodiscard]] bool may_share_process(const RunAgent& order) const;

@@ -131,9 +131,9 @@ void TransientRuns::run(const RunFenceAgent& order) {
   const log::Level level = turn ? log::Level::debug : log::Level::info;
   log::write(level, formatted("{} {} begins (run {})", escape_line(order.agent, 64), escape_line(order.action, 32),
                               order.run));
-  // Not the parameters: only its secrets are still needed, to take them out of what the agent says.
+  // Its secrets are taken out of what the agent says, so they need not be kept twice.
   RunFenceAgent kept = order;
-  kept.parameters.clear();
+  std::erase_if(kept.parameters, [](const auto& parameter) { return is_secret(parameter.first); });
   const std::vector<std::string> secrets = secrets_of(order.parameters, settings_);
   Run* const run = start(order.run, fence_command(order, settings_), [=, this](const RunResult& result) {
     OpOutcome outcome = fence_outcome(kept, result);
@@ -142,7 +142,7 @@ void TransientRuns::run(const RunFenceAgent& order) {
     log_with_reason(level,
                     formatted("{} {}: {}, exit code {}, {} ms", kept.agent, kept.action,
                               op_status_words(outcome.status), outcome.exit_code, outcome.took_ms),
-                    outcome.reason, {kept.agent});
+                    outcome.reason);
     return outcome;
   });
   if (run == nullptr) return;
@@ -160,7 +160,8 @@ void TransientRuns::query(const QueryMetadata& order) {
   as_order.agent = order.agent;
   start(order.run, metadata_command(order.agent, settings_), [as_order](const RunResult& result) {
     OpOutcome outcome = agent_outcome(as_order, Carrier::agent, result);
-    if (outcome.status == OpStatus::timed_out) outcome.reason = "the agent did not return its meta-data within 10s";
+    if (outcome.status == OpStatus::timed_out)
+      outcome.reason = worded("the agent did not return its meta-data within 10s");
     return outcome;
   });
 }

@@ -171,7 +171,7 @@ UnitOperation::UnitOperation(Loop& loop, units::UnitManager& units, const Settin
 void UnitOperation::step() {
   if (unit_.empty()) {
     auto name = unit_name(order_.agent.type);
-    if (!name) return finish(OpStatus::not_installed, code(OcfExit::args), name.error().what);
+    if (!name) return finish(OpStatus::not_installed, code(OcfExit::args), vouched(name.error().what));
     unit_ = std::move(*name);
     // A trigger's own start or stop decides from now on whether it runs.
     if (order_.action == Action::start || order_.action == Action::stop) paused_.remove(unit_);
@@ -216,9 +216,9 @@ void UnitOperation::follow_stop(const UnitFamily& family) {
 void UnitOperation::take_error(const Error& error) {
   if (error.code == Errc::try_again) return again_.arm_in(retry_pause);
   if (error.code == Errc::not_found) {
-    return finish(OpStatus::not_installed, code(OcfExit::installed), unit_ + " does not exist: " + error.what);
+    return finish(OpStatus::not_installed, code(OcfExit::installed), vouched(unit_ + " does not exist: " + error.what));
   }
-  finish(OpStatus::done, code(OcfExit::generic), unit_ + ": " + error.what);
+  finish(OpStatus::done, code(OcfExit::generic), vouched(unit_ + ": " + error.what));
 }
 
 void UnitOperation::take_state(const Result<units::UnitState>& state) {
@@ -273,7 +273,7 @@ void UnitOperation::take_state_for_probe(const units::UnitState& state) {
   units_.service_end(state.path, guarded([this](const Result<units::ServiceEnd>& end) {
                        if (!end || end->restarts == 0) return;
                        finish(OpStatus::done, code(OcfExit::generic),
-                              unit_ + " is in a restart loop; see journalctl -u " + shell_word(unit_));
+                              vouched(unit_ + " is in a restart loop; see journalctl -u " + shell_word(unit_)));
                      }));
 }
 
@@ -289,12 +289,12 @@ void UnitOperation::take_family_for_probe(const Result<UnitFamily>& family) {
     }
     if (!member.is_gone() && std::ranges::contains(own.triggers, member.name)) {
       return finish(OpStatus::done, code(OcfExit::generic),
-                    formatted("{} is {}, but {} still runs", unit_, own.active_state, member.name));
+                    vouched(formatted("{} is {}, but {} still runs", unit_, own.active_state, member.name)));
     }
   }
   if (own.load_state == "masked")
-    return finish(OpStatus::not_installed, code(OcfExit::installed), unit_ + " is masked");
-  finish(OpStatus::done, code(OcfExit::not_running), own.active_state);
+    return finish(OpStatus::not_installed, code(OcfExit::installed), vouched(unit_ + " is masked"));
+  finish(OpStatus::done, code(OcfExit::not_running), vouched(own.active_state));
 }
 
 void UnitOperation::take_state_for_monitor(const units::UnitState& state) {
@@ -308,7 +308,7 @@ void UnitOperation::take_state_for_monitor(const units::UnitState& state) {
   if (!stopped_since_) stopped_since_ = boot_now();
   const Instant due = *stopped_since_ + manual_start_wait;
   if (boot_now() < due && due + manual_start_wait < began_ + order_.timeout) return again_.arm(due);
-  finish(OpStatus::done, code(OcfExit::not_running), state.active_state);
+  finish(OpStatus::done, code(OcfExit::not_running), vouched(state.active_state));
 }
 
 void UnitOperation::look_again_later(const units::UnitState& state) {
@@ -346,7 +346,7 @@ void UnitOperation::take_state_after_start(const units::UnitState& state) {
     return finish_with_journal(code(OcfExit::generic), began_wall_, unit_ + " is failed right after starting",
                                "; see journalctl -u " + shell_word(unit_));
   }
-  finish(OpStatus::done, code(OcfExit::generic), why_down_after_start(unit_, state));
+  finish(OpStatus::done, code(OcfExit::generic), vouched(why_down_after_start(unit_, state)));
 }
 
 /// The triggers come first, because systemd refuses to start the socket of a service that runs.
@@ -384,9 +384,9 @@ void UnitOperation::check_requirement() {
         if (boot_now() - began_ < std::min(required_wait, order_.timeout / 2)) return again_.arm_in(retry_pause);
         finish(
             OpStatus::done, code(OcfExit::generic),
-            formatted(
+            worded(
                 "{} requires {}, which Duet has not started on this node; put its resource earlier in the same group",
-                unit_, name));
+                vouched(unit_), vouched(name)));
       }));
 }
 
@@ -408,7 +408,7 @@ void UnitOperation::revive_trigger() {
 void UnitOperation::take_job(const Result<std::string>& job) {
   // The unit itself is there, so what is missing is a unit that it requires. No probe could see that.
   if (!job && job.error().code == Errc::not_found)
-    return finish(OpStatus::done, code(OcfExit::installed), unit_ + " cannot start: " + job.error().what);
+    return finish(OpStatus::done, code(OcfExit::installed), vouched(unit_ + " cannot start: " + job.error().what));
   if (!job) return take_error(job.error());
   job_ = *job;
 }
@@ -419,7 +419,7 @@ void UnitOperation::take_end_of_job(const std::string& result) {
     started_ = true;
     return step();
   }
-  if (result == "timeout") return finish(OpStatus::timed_out, code(OcfExit::generic), "systemd: job timed out");
+  if (result == "timeout") return finish(OpStatus::timed_out, code(OcfExit::generic), worded("systemd: job timed out"));
   finish_with_journal(code(OcfExit::generic), began_wall_, unit_ + " failed to start",
                       formatted(" (systemd: {}); see journalctl -u {}", result, shell_word(unit_)));
 }
@@ -428,7 +428,8 @@ void UnitOperation::take_end_of_job(const std::string& result) {
 void UnitOperation::finish_with_journal(int exit_code, WallTime since, const std::string& failure,
                                         const std::string& advice) {
   const auto conclude = [this, exit_code, failure, advice](const std::string& words) {
-    finish(OpStatus::done, exit_code, failure + (words.empty() ? advice : ": " + words));
+    finish(OpStatus::done, exit_code,
+           words.empty() ? vouched(failure + advice) : worded("{}: {}", vouched(failure), quotation(words)));
   };
   if (!journal_) return conclude("");
   observer_.reset();
@@ -444,8 +445,8 @@ void UnitOperation::time_out() {
   if (!job_.empty()) units_.cancel_job(job_);
   const std::string obstacle = stop_ ? stop_->obstacle() : obstacle_;
   finish(OpStatus::timed_out, code(OcfExit::generic),
-         formatted("systemd unit {} did not complete within {}{}{}", unit_, format_duration(timeout_),
-                   obstacle.empty() ? "" : "; ", obstacle));
+         vouched(formatted("systemd unit {} did not complete within {}{}{}", unit_, format_duration(timeout_),
+                           obstacle.empty() ? "" : "; ", obstacle)));
 }
 
 void UnitOperation::cancel() {
@@ -453,7 +454,7 @@ void UnitOperation::cancel() {
   finish(OpStatus::cancelled, code(OcfExit::generic), "");
 }
 
-void UnitOperation::finish(OpStatus status, int exit_code, const std::string& reason) {
+void UnitOperation::finish(OpStatus status, int exit_code, const Sentence& reason) {
   if (ended_) return;
   ended_ = true;
   again_.cancel();
@@ -466,7 +467,7 @@ void UnitOperation::finish(OpStatus status, int exit_code, const std::string& re
   OpOutcome outcome;
   outcome.status = status;
   outcome.exit_code = exit_code;
-  outcome.reason = escape_line(reason, 500);
+  outcome.reason = reason.escaped(500);
   outcome.unix_ms = wall_now().unix_ms;
   outcome.took_ms = std::chrono::duration_cast<std::chrono::milliseconds>(boot_now() - began_).count();
   const Done done = std::move(done_);

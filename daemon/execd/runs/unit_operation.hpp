@@ -61,7 +61,7 @@ class UnitOperation {
   void take_end_of_job(const std::string& result);
   void take_error(const Error& error);
   void time_out();
-  void finish(OpStatus status, int code, const std::string& reason);
+  void finish(OpStatus status, int code, const Sentence& reason);
   void finish_with_journal(int code, WallTime since, const std::string& failure, const std::string& advice);
   /// Wraps a callback so that it does nothing once this operation has ended.
   template <class Function>

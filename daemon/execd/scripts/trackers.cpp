@@ -6,12 +6,16 @@
 
 #include "core/base/escape.hpp"
 #include "core/base/text.hpp"
+#include "daemon/execd/runs/agent_log.hpp"
 
 namespace duet::execd {
 
 namespace {
 
 constexpr std::size_t verdict_reason_max = 240;
+
+/// Readers get the whole verdict.
+constexpr const char* stray_line_words = "duet-service-check has printed an error";
 
 unsigned count_in(const Attributes& test, const char* name) {
   return test.contains(name) ? parse_number<unsigned>(test.at(name)).value_or(1) : 1;
@@ -25,7 +29,7 @@ TrackerTally::TrackerTally(const Attributes& test, TrackerVerdict earlier)
 /// The reasons stay as they first were, because each new one is a write to both nodes' disks.
 void TrackerTally::take(const CheckReport& report) {
   using enum TrackerVerdict::Kind;
-  const std::string why = escape_line(report.why, verdict_reason_max);
+  const std::string why = report.is_stray ? stray_line_words : escape_line(report.why, verdict_reason_max);
   if (report.verdict == CheckVerdict::impossible) {
     if (verdict_.obstacle.empty()) verdict_.obstacle = why;
     if (verdict_.kind == awaited) verdict_.kind = unknown;
@@ -66,7 +70,9 @@ void Trackers::begin(const WantedTracker& wanted) {
   const auto take = [this, &tally](const CheckReport& report) {
     const std::string before = tally.verdict().text();
     tally.take(report);
-    if (tally.verdict().text() != before) changed_();
+    if (tally.verdict().text() == before) return;
+    if (report.is_stray) log_with_reason(log::Level::warning, stray_line_words, quotation(report.why));
+    changed_();
   };
   item->second.checker.emplace(
       loop_, tracker_job(program_, wanted.settings),

@@ -10,7 +10,6 @@
 #include <cstring>
 
 #include "core/base/duration_text.hpp"
-#include "core/base/escape.hpp"
 #include "core/base/format.hpp"
 #include "core/model/state/readiness.hpp"
 #include "platform/clock/clock.hpp"
@@ -78,7 +77,7 @@ void CheckTally::take(const CheckReport& report) {
   if (report.verdict != CheckVerdict::impossible) {
     obstacle_.clear();
   } else if (obstacle_.empty()) {
-    obstacle_ = report.why;
+    obstacle_ = report.is_stray ? quotation(report.why) : vouched(report.why);
   }
   has_passed_ = has_passed_ || report.verdict == CheckVerdict::passed;
   if (report.verdict != CheckVerdict::failed && report.verdict != CheckVerdict::refused) {
@@ -88,10 +87,10 @@ void CheckTally::take(const CheckReport& report) {
     return;
   }
   if (unanswered_ < limit_) ++unanswered_;
-  if (!has_passed_ && not_ready_.empty()) not_ready_ = formatted("{}: {}", escape_line(subject_, 120), report.why);
+  if (!has_passed_ && not_ready_.empty()) not_ready_ = worded("{}: {}", subject_, vouched(report.why));
   if ((has_passed_ || report.began >= counts_from_) && failure_.empty() && ++in_a_row_ >= limit_) {
-    failure_ = formatted("check of {} failed{}: {}", escape_line(subject_, 120),
-                         limit_ > 1 ? formatted(" {} times", limit_) : "", report.why);
+    failure_ = worded("check of {} failed{}: {}", subject_, limit_ > 1 ? worded(" {} times", limit_) : Sentence{},
+                      vouched(report.why));
   }
 }
 
@@ -106,7 +105,7 @@ Checker::Checker(Loop& loop, CheckJob job, Hooks hooks)
 }
 
 void Checker::begin_process() {
-  if (!job_.check) return take({CheckVerdict::impossible, {}, {}, job_.check.error().what});
+  if (!job_.check) return take({CheckVerdict::impossible, {}, {}, invalid_check_words});
   auto command = job_.command();
   if (!command) return retry_later(command.error().what);
   command_ = std::move(*command);

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "core/model/options/service_check.hpp"
+#include "core/model/reports/public_text.hpp"
 #include "platform/loop/loop.hpp"
 #include "platform/process/child.hpp"
 
@@ -39,7 +40,7 @@ class Reaper {
 class CheckTally {
  public:
   CheckTally(const ServiceCheck& check, Instant now)
-      : subject_{check.is_script() ? check.script : check.url},
+      : subject_{(check.is_script() ? vouched(check.script) : Sentence{check.url, public_url(check.url)}).escaped(120)},
         limit_{check.failures},
         counts_from_{now + check.start_period} {}
 
@@ -49,22 +50,22 @@ class CheckTally {
   /// Whether check-failures attempts in a row have failed. Unlike failure(), this counts those of the start period.
   [[nodiscard]] bool is_mute() const { return unanswered_ > 0 && unanswered_ == limit_; }
   /// Why the service counts as failed; empty if it does not.
-  [[nodiscard]] const std::string& failure() const { return failure_; }
+  [[nodiscard]] const Sentence& failure() const { return failure_; }
   /// Why the check cannot run; empty if it can.
-  [[nodiscard]] const std::string& obstacle() const { return obstacle_; }
+  [[nodiscard]] const Sentence& obstacle() const { return obstacle_; }
   /// Why the attempts fail; empty once one has passed.
-  [[nodiscard]] const std::string& not_ready() const { return not_ready_; }
+  [[nodiscard]] const Sentence& not_ready() const { return not_ready_; }
 
  private:
-  std::string subject_;
+  Sentence subject_;
   unsigned limit_;
   Instant counts_from_;
   unsigned in_a_row_ = 0;
   unsigned unanswered_ = 0;
   bool has_passed_ = false;
-  std::string failure_;
-  std::string obstacle_;
-  std::string not_ready_;
+  Sentence failure_;
+  Sentence obstacle_;
+  Sentence not_ready_;
 };
 
 class Checker {

@@ -177,7 +177,7 @@ void HangWatch::publish(Hangs hung) {
     hooks_.report(hung_ | std::views::keys | std::ranges::to<std::vector>());
   for (const auto& [resource, hang] : hung_) {
     if (!before.contains(resource)) log::write(log::Level::warning, resource + ": " + hang_words);
-    if (hang.is_overdue && restartable_.contains(resource)) hooks_.hint({resource, hang_words});
+    if (hang.is_overdue && restartable_.contains(resource)) hooks_.hint({resource, vouched(hang_words)});
   }
 }
 
@@ -199,7 +199,7 @@ bool HangWatch::overrule(const RunAgent& order, OpOutcome& outcome) {
                            (outcome.status == OpStatus::done && outcome.exit_code == code(OcfExit::generic));
   if (order.action != Action::monitor || (!has_noticed && !says_running(order.action, outcome))) return false;
   outcome.exit_code = code(OcfExit::generic);
-  outcome.reason = hang_words;
+  outcome.reason = vouched(hang_words);
   outcome.of_hang = true;
   failed_.insert_or_assign(order.resource, hang->second.cgroup);
   return true;

@@ -64,7 +64,7 @@ void LostCarriers::look_at(const ObjectId& resource, const Result<net::Network>&
     lost_.erase(resource);
     hastened_.erase(resource);
   } else if (!lost_.contains(resource)) {
-    const ResourceHint hint{resource, no_carrier_text(link)};
+    const ResourceHint hint{resource, vouched(no_carrier_text(link))};
     const Instant since = dead_since_.try_emplace(link, boot_now()).first->second;
     lost_.try_emplace(resource, loop_, [this, hint] { hint_(hint); }).first->second.arm(since + grace_);
   }

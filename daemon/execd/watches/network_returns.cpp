@@ -73,7 +73,9 @@ void NetworkReturns::look() {
     const auto& [resource, needed] = item;
     if (!network || !can_carry(*network, needed)) return false;
     hint_(ResourceHint{
-        resource, "the network of " + (needed.address.empty() ? needed.interface : needed.address) + " is back", true});
+        resource,
+        worded("the network of {} is back", vouched(needed.address.empty() ? needed.interface : needed.address)),
+        true});
     return true;
   });
 }

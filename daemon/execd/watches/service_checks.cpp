@@ -6,8 +6,6 @@
 #include <csignal>
 
 #include "core/base/duration_text.hpp"
-#include "core/base/escape.hpp"
-#include "core/base/format.hpp"
 #include "daemon/execd/runs/agent_command.hpp"
 #include "daemon/execd/runs/agent_log.hpp"
 #include "platform/log/log.hpp"
@@ -62,29 +60,29 @@ void ServiceChecks::begin_checker(const ObjectId& resource, std::uint32_t unansw
 }
 
 void ServiceChecks::take_verdict(const ObjectId& resource) {
-  const std::string& failure = checkers_.at(resource).tally().failure();
+  const Sentence& failure = checkers_.at(resource).tally().failure();
   if (!failure.empty()) failed_.insert(resource);
-  const std::string what = failure.empty() ? "its check no longer fails" : failure;
-  log_with_reason(log::Level::notice, resource, what, {});
+  const Sentence what = failure.empty() ? worded("its check no longer fails") : failure;
+  log_with_reason(log::Level::notice, resource, what);
   hooks_.hint({resource, what});
 }
 
 void ServiceChecks::report_warnings() {
   constexpr std::size_t cut_mark = 8;
   Fitness fitness;
-  const auto add = [&](Ability ability, const ObjectId& resource, std::string_view what, const std::string& why) {
+  const auto add = [&](Ability ability, const ObjectId& resource, std::string_view what, const Sentence& why) {
     if (why.empty()) return;
-    fitness.add({ability, escape_line(formatted("the check of {} {}: {}", resource, what, why),
-                                      Fitness::why_length - cut_mark)});
+    fitness.add({ability, worded("the check of {} {}: {}", vouched(resource), vouched(what), why)
+                              .escaped(Fitness::why_length - cut_mark)});
   };
   for (const auto& [resource, checker] : checkers_) {
     add(Ability::check, resource, "cannot run", checker.tally().obstacle());
     add(Ability::serve, resource, "has not passed yet", checker.tally().not_ready());
     const CheckTally& tally = checker.tally();
-    const std::string why =
-        !tally.not_ready().empty() ? "its check has not passed yet: " + tally.not_ready() : tally.failure();
+    const Sentence why =
+        !tally.not_ready().empty() ? worded("its check has not passed yet: {}", tally.not_ready()) : tally.failure();
     if (!why.empty() || tally.has_passed())
-      fitness.checks.push_back({resource, why.substr(0, ServiceNote::text_length)});
+      fitness.checks.push_back({resource, why.escaped(ServiceNote::text_length - 3)});
     if (tally.is_mute()) fitness.mute.push_back(resource);
     if (!tally.obstacle().empty()) fitness.uncheckable.push_back(resource);
   }
@@ -124,7 +122,7 @@ void ServiceChecks::operation_ended(const RunAgent& order, const OpOutcome& outc
   if (order.action != Action::stop) begin_checker(order.resource);
 }
 
-std::string ServiceChecks::objection(const RunAgent& order) const {
+Sentence ServiceChecks::objection(const RunAgent& order) const {
   const auto found = checkers_.find(order.resource);
   return order.action != Action::monitor || found == checkers_.end() ? "" : found->second.tally().failure();
 }

@@ -32,7 +32,7 @@ class ServiceChecks {
   void operation_began(const RunAgent& order);
   void operation_ended(const RunAgent& order, const OpOutcome& outcome);
   /// Why this operation must fail even if its agent reports success; empty if there is no reason.
-  [[nodiscard]] std::string objection(const RunAgent& order) const;
+  [[nodiscard]] Sentence objection(const RunAgent& order) const;
 
  private:
   void begin_checker(const ObjectId& resource, std::uint32_t unanswered_starts = 0);

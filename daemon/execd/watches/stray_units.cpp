@@ -35,7 +35,8 @@ void StrayUnits::take_change(const units::UnitChange& change) {
   for (auto& [resource, unit] : watched_) {
     if (unit.path != change.path) continue;
     const bool was_active = std::exchange(unit.active, change.is_up());
-    if (unit.active && !was_active) hint_({resource, "unit " + unit.name + " was started outside the cluster"});
+    if (unit.active && !was_active)
+      hint_({resource, vouched("unit " + unit.name + " was started outside the cluster")});
   }
 }
 

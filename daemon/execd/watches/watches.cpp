@@ -129,14 +129,14 @@ bool Watches::may_still_restart(const ObjectId& resource) const {
 bool Watches::overrule(const RunAgent& order, OpOutcome& outcome) {
   if (order.action == Action::monitor && outcome.status == OpStatus::timed_out && may_still_restart(order.resource)) {
     outcome.status = OpStatus::cancelled;
-    hint_(ResourceHint{order.resource, "its unit is still being restarted"});
+    hint_(ResourceHint{order.resource, worded("its unit is still being restarted")});
     return true;
   }
   const auto said = static_cast<OcfExit>(outcome.exit_code);
   const bool promoted = said == OcfExit::running_promoted || said == OcfExit::degraded_promoted;
   const bool runs = promoted || said == OcfExit::success || said == OcfExit::degraded;
   if (outcome.status != OpStatus::done || !runs) return false;
-  std::string why = carriers_.objection(order);
+  Sentence why = vouched(carriers_.objection(order));
   if (why.empty()) why = checks_.objection(order);
   if (why.empty()) return false;
   outcome.exit_code = code(promoted ? OcfExit::failed_promoted : OcfExit::generic);
@@ -248,7 +248,7 @@ void Watches::service_ended(const ObjectId& resource, const char* what) {
 void Watches::gone(const ObjectId& resource, Entry& entry, const std::string& what) {
   entry.present = false;  // once: the next success of an operation arms it again
   log::write(log::Level::notice, resource + ": " + what);
-  hint_(ResourceHint{resource, what});
+  hint_(ResourceHint{resource, vouched(what)});
 }
 
 /// Looks how things are. Only what was there and is not any more is worth a hint: what was never seen here may be

@@ -122,7 +122,7 @@ def test_a_dead_host_calls_for_a_person(c):
     c.lab.hosts()["hv1"].cut_power()
     c.wait(is_critical, 40, "the check is CRITICAL", 0.5)
     c.wait(lambda: f"health is DOWN: {call}" in told(), 20, "the alert", 0.5)
-    expect(f"fencing failed: {silence}; retrying; {call}" in told() and "<hidden" not in told(), told())
+    expect(f"fencing failed: {call.replace('; ', '; retrying; ', 1)}" in told() and "<hidden" not in told(), told())
     for path, words in (("/healthz", f"DUET CRITICAL - {call}"), ("/", f"<p>Action is needed: {call}</p>")):
         page = c.sh("server4", f"curl -s -m 10 http://127.0.0.1:{web.PORT}{path}")
         expect(words in page and "knows no domain" not in page, f"{path}: {page}")
@@ -155,6 +155,9 @@ def test_the_survivor_boots_beside_a_dead_host(c):
     c.wait(lambda: c.try_status("server4"), 60, "a status on server4", 0.5)
     c.wait(lambda: silence in c.duet("server4", "status --check", check=False).stdout, 30, "the host is named", 0.5)
     expect(c.duet("server4", "stonith fence server1 --yes", check=False).returncode != 0, "the fencing has succeeded")
+    said = c.duet("server4", "events").stdout
+    failure = next(line for line in said.splitlines() if "fencing failed" in line)
+    expect("retrying" not in failure, said)
     done = c.duet("server4", "status --check", check=False)
     expect(done.returncode == 2 and "duet stonith confirm server1" in done.stdout, done.stdout)
 

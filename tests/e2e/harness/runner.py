@@ -28,7 +28,7 @@ from typing import Callable
 from lab import timing
 from lab.lab import LabError
 
-from . import checkers
+from . import checkers, own_words
 from .cluster import Cluster
 
 HERE = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
@@ -181,6 +181,14 @@ def _prepare(cluster: Cluster, function: Callable[..., None], stale: bool) -> bo
     return True
 
 
+def _run(cluster: Cluster, function: Callable[..., None]) -> None:
+    """Runs a test, and then what must hold after each."""
+    function(cluster)
+    checkers.judge(cluster)
+    if not getattr(function, "own_lab", False):  # such a lab may have run an earlier release
+        own_words.judge(cluster)
+
+
 def _explain(cluster: Cluster, name: str, problem: BaseException) -> None:
     """Prints why a test failed, and keeps its logs under that name."""
     place = traceback.extract_tb(problem.__traceback__)
@@ -197,8 +205,7 @@ def _try_again(cluster: Cluster, name: str, function: Callable[..., None], was_f
     print(f"trying {name} again on a fresh lab", flush=True)
     try:
         _prepare(cluster, function, True)
-        function(cluster)
-        checkers.judge(cluster)
+        _run(cluster, function)
     except Exception as problem:  # pylint: disable=broad-except
         print(f"AGAIN {name}: failed again on a fresh lab", flush=True)
         _explain(cluster, f"{name}.again", problem)
@@ -215,8 +222,7 @@ def run_all(cluster, tests, stop_at_failure):
         try:
             was_fresh = _prepare(cluster, function, file != last_file)
             last_file = file
-            function(cluster)
-            checkers.judge(cluster)
+            _run(cluster, function)
         except (Exception, KeyboardInterrupt) as problem:  # pylint: disable=broad-except
             print(f"FAIL  {file}.{name}  {time.monotonic() - began:.1f} s", flush=True)
             _explain(cluster, f"{file}.{name}", problem)

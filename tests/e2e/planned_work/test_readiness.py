@@ -1,6 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """Drift on the idle node shows in the health and guards planned steps, and nothing stays down that could run."""
 
+import re
+
+from harness.own_words import READER
 from harness.runner import expect
 
 CONFIG = "/etc/haproxy/haproxy.cfg"
@@ -49,6 +52,9 @@ def test_each_drift_is_found(c):
             else:
                 c.guarded("node standby server1", words)
             expect(words in c.text_status("server4"), c.text_status("server4"))
+            shown = c.sh("server1", f"{READER} duet status", check=False)
+            public = r"haproxy\.cfg:\d+" if harm == BREAK else re.escape(words)
+            expect(re.search(public, shown) and "blance" not in shown, f"a reader gets:\n{shown}")
         finally:
             c.sh("server4", cure)
         expect("OK" in _renewed_health(c), c.text_status("server1"))

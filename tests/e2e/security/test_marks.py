@@ -60,7 +60,7 @@ def _plant(c):
     c.duet("server1", ["resource", "create", "box", "ocf:labtest:Echo", f"options=-e 'DB={MARK}-quoted' x"])
     c.duet("server1", ["resource", "meta", "box", f"check-url=http://127.0.0.1:9/?token={MARK}-url", "--force",
                        f"check-text={MARK}-text", "check-start-period=1s", "migration-threshold=1"])
-    c.sh("server1", f"/usr/libexec/duet/tools/attrd_updater -n link -U {MARK}-agent")
+    c.sh("server1", f"for value in on {MARK}-agent; do /usr/libexec/duet/tools/attrd_updater -n link -U $value; done")
     c.duet("server1", ["resource", "meta", "echo", f"check-url=http://u:{MARK}-refused@h/"], check=False)
 
 
@@ -110,8 +110,9 @@ def test_no_mark_is_public(c):
     _await_administrator(c, "server4", f": options={MARK}-device", f"start with user=a,password={MARK}-parameter")
     c.wait(lambda: "echo on server4: start failed" in c.sh("server4", "cat /var/lib/duet-alertd/state.json"), 60,
            "the alert of the failed start", 1)
-    for node in c.nodes:
-        _expect_no_mark(c, node)
+    journal = {node: _expect_no_mark(c, node) for node in c.nodes}["server1"]["journal"]
+    for value in ("on", "<hidden>"):
+        expect(f"attribute link of server1 is now {value}" in journal, f"the journal lacks the value {value}")
     _check_report(c)
 
     # The failed stop becomes the reason of a fencing and of the moves. The first device fails, too.
@@ -126,11 +127,14 @@ def test_no_mark_is_public(c):
             ("duet events -n 1000", "start failed: error (<hidden: root sees it in duet status and duet events>)"),
             ("duet events -n 1000", "check of http://127.0.0.1:9/<hidden> failed"),
             ("/api/events", "server1 was fenced (echo on server1: stop failed with 1 (error)"),
+            ("/api/status", "; to try again there: duet alert test failing"),
+            ("journal", "alert failing: exit status 1: <hidden>; not sent"),
             ("journal", "root@server4 (uid 0): resource disable echo"),
             ("journal", "[whole line in /var/log/duet-execd/private.log]")):
         expect(words in outputs[source], f"{source} lacks '{words}':\n{outputs[source][-6000:]}")
     for daemon, words in (("duet-execd", f"echo start: tried user=a,password={MARK}-parameter"),
-                          ("duetd", f"options={MARK}-device")):
+                          ("duetd", f"options={MARK}-device"),
+                          ("duet-alertd", f"cannot reach smtp://u:{MARK}-recipient")):
         expect(words in c.sh("server4", f"cat /var/log/{daemon}/private.log"), f"{daemon} has not kept '{words}'")
     _check_exports(c)
 

@@ -210,7 +210,7 @@ DUET_FIELDS(ClusterView, 32);
 DUET_FIELDS(HistoryItem, 6);
 DUET_FIELDS(HistoryReply, 2);
 DUET_FIELDS(GetEvents, 1);
-DUET_FIELDS(EventFacts, 12);
+DUET_FIELDS(EventFacts, 13);
 DUET_FIELDS(ClusterEvent, 11);
 DUET_FIELDS(EventsReply, 1);
 DUET_FIELDS(IpcReply, 2);

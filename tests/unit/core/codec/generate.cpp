@@ -532,7 +532,7 @@ StreamMessage Generator::stream(std::size_t index) {
       out.body = chunk();
       break;
     case 2:
-      out.body = Tick{u64(),  node(),    u64(),     next(), u32(), list<std::string>(2, [this] { return name(); }),
+      out.body = Tick{u64(),  node(),    u64(),     next(), u32(), list<Sentence>(2, [this] { return name(); }),
                       flip(), fitness(), {outage()}};
       std::get<Tick>(out.body).joined_for_ms = u32();
       std::get<Tick>(out.body).turn = {TurnState::promised, u64()};

@@ -99,7 +99,8 @@ ClusterEvent Generator::event() {
                               name(),
                               below(2) == 0,
                               maybe<MoveRecord>([this] { return move_record(); }),
-                              maybe<OutageRecord>([this] { return outage(); })};
+                              maybe<OutageRecord>([this] { return outage(); }),
+                              flip()};
           })};
 }
 

@@ -86,3 +86,12 @@ TEST_CASE("trouble: multiple-active=block holds while the duetd of the other cop
   CHECK_FALSE(blocked(block, "state server4 absent evidence=clean_leave\n" + doubt));
   CHECK_FALSE(blocked(block, "state server1 joined leaving\n" + away + doubt));
 }
+
+TEST_CASE("trouble: a text of the plan quotes only the reason of a failure", "[policy][SEC-SECRET]") {
+  ClusterState state;
+  const FailureRecord failure{Action::stop, 0s, 1, {.exit_code = 1, .reason = worded("own: {}", quotation("a\"b"))}};
+  const std::string text = policy::describe(failure, "server1") + "; more";
+  CHECK_FALSE(policy::attributed(text, state).is_attributed());
+  state.resources["R"].on[NodeId{1}].failures = {failure};
+  CHECK(policy::attributed(text, state).for_readers("?") == "stop failed with 1 (error) on server1: \"own: ?\"; more");
+}

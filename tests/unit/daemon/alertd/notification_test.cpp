@@ -39,6 +39,18 @@ TEST_CASE("notification: an operation has Pacemaker's variables", "[alertd]") {
   CHECK(demoted["rc"] + "/" + demoted["target_rc"] == "0/8");
 }
 
+TEST_CASE("notification: a failed fencing and its call for a person name a silent host once", "[alertd]") {
+  const auto text = [](const char* failure) {
+    Told told;
+    const Finding call{.text = "the host h does not answer; web waits"};
+    const EventFacts facts{EventAction::fence, EventResult::failed, failure};
+    return notification_of(told.add(EventKind::fencing, server4, "", facts), tutorial_view(), call).value().text;
+  };
+  CHECK(text("the host h does not answer") ==
+        "server4: fencing failed: the host h does not answer; retrying; web waits");
+  CHECK(text("no key") == "server4: fencing failed: no key; retrying; the host h does not answer; web waits");
+}
+
 TEST_CASE("notification: nodes and fencings have Pacemaker's variables, and the steps between have none", "[alertd]") {
   CHECK(notified(EventKind::node, {EventAction::join, EventResult::ok}).variables ==
         Attributes{{"kind", "node"}, {"node", "server4"}, {"nodeid", "2"}, {"desc", "member"}});

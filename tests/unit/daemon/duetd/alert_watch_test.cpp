@@ -18,9 +18,9 @@ TEST_CASE("alert watch: an absent duet-alertd and its failures are problems whil
   REQUIRE(mkdtemp(directory.data()) != nullptr);
   const auto loop = std::move(*Loop::create());
   std::string shown;
-  AlertWatch watch{
-      *loop, directory + "/socket",
-      [&](const std::vector<std::string>& problems) { shown = problems.empty() ? "none" : problems.front(); }, 20ms};
+  AlertWatch watch{*loop, directory + "/socket",
+                   [&](const std::vector<Sentence>& problems) { shown = problems.empty() ? "none" : problems.front(); },
+                   20ms};
   const auto shows = [&](const char* start) {
     return test::run_until(*loop, [&] { return shown.starts_with(start); });
   };

@@ -3,6 +3,7 @@
 #include "daemon/duetd/reader_view.hpp"
 
 #include "core/codec/ipc_codec.hpp"
+#include "core/message/sentences.hpp"
 #include "core/model/reports/finding_codes.hpp"
 #include "daemon/duetd/ipc_service.hpp"
 #include "tests/catch.hpp"
@@ -73,9 +74,30 @@ TEST_CASE("reader view: has no typed value and no output of a program, but says 
   CHECK(shown.effective.primitives.at(0).meta ==
         Attributes{{"check-url", "http://h/<hidden>"}, {"target-role", "Stopped"}});
   CHECK(shown.state.find("db", NodeId{1})->failures.at(0).last ==
-        OpOutcome{.exit_code = 6, .reason = std::string{hidden_from_readers}});
+        OpOutcome{.exit_code = 6, .reason = std::string{hidden_as_unattributed}});
   CHECK(shown.state.node(NodeId{1}).fitness.impairments.at(0) == fitness.impairments.at(0));
   CHECK(without_parameters(view).state.find("db", NodeId{1})->failures == db.failures);
+}
+
+TEST_CASE("reader view: a peer's sentence loses its quotations, and no word besides", "[duetd][SEC-SECRET]") {
+  const Sentence reason = worded("words in no list: {}; and m\u00F6re", quotation("c\u00E4nary"));
+  ClusterView view = view_with_secrets();
+  const OpOutcome failure{.exit_code = 1, .reason = reason};
+  ResourceOnNode& db = view.state.resources["db"].on[NodeId{2}];
+  db.failures = {{Action::start, 0s, 1, failure}};
+  db.pending = PendingOp{{1, 1, NodeId{1}}, Action::stop, reason};
+  Fitness& fitness = view.state.nodes[NodeId{2}].fitness;
+  fitness.impairments = {{Ability::unfence, reason}};
+  fitness.readiness = Readiness{1, {{"db", reason}}};
+  view.state.devices["bmc"].seen[NodeId{2}].detail = reason;
+  const auto sent = decode_ipc_reply(encode(IpcReply{1, view}));  // the state has the same codec as in a snapshot
+  if (!sent) FAIL(sent.error().what + ": " + sent.error().why);
+  ClusterView shown = reader_view(std::get<ClusterView>(sent->body));
+  std::vector<std::string> texts;
+  for_each_sentence(shown, [&](const Sentence& text) {
+    if (!text.empty()) texts.push_back(text);
+  });
+  CHECK(texts == std::vector(5, formatted("words in no list: {}; and m\u00F6re", hidden_from_readers)));
 }
 
 TEST_CASE("reader events: those of any release lose their quotations", "[duetd][SEC-SECRET]") {

@@ -88,6 +88,7 @@ TEST_CASE("service test: an excused complaint does not hide the next one", "[exe
 TEST_CASE("service test: the place of a complaint has none of the file's words", "[execd]") {
   CHECK(place_of_complaint(Software::haproxy, "config : parsing [/a.cfg:7]: got 'me:1234'") == "/a.cfg:7");
   CHECK(place_of_complaint(Software::haproxy, "config : no user 'me:1234'").empty());
+  CHECK(place_of_complaint(Software::nginx, "no user in /a with me:1234").empty());
   CHECK(place_of_complaint(Software::nginx, "invalid \"me in /x:1\" in /a.conf:9") == "/a.conf:9");
   CHECK(place_of_complaint(Software::apache, "Syntax error on line 2 of /a: Syntax error on line 3 of /b: me") ==
         "/b:3");

@@ -20,7 +20,13 @@ using TextAndShown = std::vector<std::pair<std::string, std::string>>;
 
 }  // namespace
 
-TEST_CASE("public text: Duet's own reasons stay whole", "[model][SEC-SECRET]") {
+TEST_CASE("public text: Duet's own agents are quoted only where they repeat a private value", "[model][SEC-SECRET]") {
+  const Attributes given{{"ip", "10.0.0.1"}, {"timeout", "30"}, {"key_file", "/a/pass\tword/that is long"}};
+  CHECK(words_of_own_agent("10.0.0.1 is silent for 30 s", given).for_readers() == "10.0.0.1 is silent for 30 s");
+  CHECK(words_of_own_agent("no file '/a/pass\\tword...'", given).for_readers() == hidden_from_readers);
+}
+
+TEST_CASE("public text: the reasons of 0.6.0 stay whole", "[model][SEC-SECRET]") {
   for (const char* text : {"", "Resource agent did not complete within 1min30s", "server1 was fenced (unreachable)",
                            "haproxy.service failed to start (systemd: failed); see journalctl -u haproxy.service",
                            "check of tcp://127.0.0.1:25 failed 3 times: connection refused; checking",

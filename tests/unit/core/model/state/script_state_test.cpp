@@ -23,14 +23,9 @@ TEST_CASE("script state: a weight counts as in keepalived, and an awaited verdic
   CHECK_FALSE(is_fault({"VIP", "up", {}, -1}, TrackerVerdict::read("fails")));
 }
 
-TEST_CASE("script state: readers get a verdict, but not the words of others", "[model]") {
-  const PublicText filter;
-  const std::string own = "fails: the script exited with code 1";
-  CHECK(filter.attribute("tracker:VIP:up", own) == own);
-  const auto shown = TrackerVerdict::read(filter.attribute("tracker:VIP:up", "fails: s3cret; it cannot run: s3cret"));
-  CHECK(shown.kind == TrackerVerdict::Kind::fails);
-  CHECK_FALSE(shown.obstacle.empty());
-  CHECK_FALSE(shown.text().contains("s3cret"));
+TEST_CASE("script state: readers get the whole verdict", "[model]") {
+  const std::string verdict = "fails: the chunked body is cut off; it cannot run: the user nobody does not exist";
+  CHECK(PublicText{}.attribute("tracker:VIP:up", verdict) == verdict);
 }
 
 }  // namespace duet

@@ -10,7 +10,7 @@ using namespace duet::test;
 TEST_CASE("alert problems: both nodes show them, until they end or their node is gone", "[node]") {
   Serving pair;
   const auto warnings = [&](NodeId node) { return warning_texts(pair.node(node).core->view(pair.now, {})); };
-  const std::vector<std::string> problems{"alert a fails"};
+  const std::vector<Sentence> problems{"alert a fails"};
   pair.step(n1, AlertsReported{problems});
   pair.advance(2s);
   CHECK(warnings(n1) == problems);
@@ -30,7 +30,7 @@ TEST_CASE("alert problems: both nodes show them, until they end or their node is
 
 TEST_CASE("alert problems: a heartbeat carries only a few", "[node][S22]") {
   Serving pair;
-  pair.step(n1, AlertsReported{std::vector<std::string>(10, "alert a fails")});
+  pair.step(n1, AlertsReported{std::vector<Sentence>(10, "alert a fails")});
   pair.advance(2s);
   const auto warnings = warning_texts(pair.node(n4).core->view(pair.now, {}));
   REQUIRE(warnings.size() == limits::alert_problems);
