@@ -105,6 +105,17 @@ std::string fencing_outlook(const ClusterView& view, const Plan& plan, const std
                    can_run_elsewhere && cut_off(view) == nullptr ? " No action is needed." : "");
 }
 
+/// The last lines for a resource that the cluster leaves alone. While a node is lost, it refuses that command.
+std::string way_to_manage(const ClusterView& view, const std::string& command) {
+  for (const Node& node : view.effective.nodes) {
+    if (!view.state.node(node.id).unclean) continue;
+    std::string text = formatted("  {} {}\n", node.name, fencing_clause(view, node.id));
+    for (const std::string& line : missing_node_advice(view, node.id)) text += formatted("  {}\n", line);
+    return text + formatted("  once {} is back or known to be off: {}\n", node.name, command);
+  }
+  return formatted("  to resolve: {}\n", command);
+}
+
 /// How a running resource is doing: one that was restarted after failures is not simply healthy.
 std::string running_text(const ItemStatus& item) {
   const auto count = item.fail_counts.find(item.nodes.front());
@@ -245,7 +256,7 @@ Explanation why_cloned(const ClusterView& view, const Plan& plan, const Primitiv
   }
   out.text += blocked_text(plan, primitive.id);
   if (const std::string manage = command_to_manage(view, primitive.id); !manage.empty())
-    out.text += formatted("  not all of its instances are managed\n  to resolve: {}\n", manage);
+    out.text += "  not all of its instances are managed\n" + way_to_manage(view, manage);
   if (const auto role = plan.promotion.find(primitive.id); role != plan.promotion.end()) {
     const Explanation promotion = why_role(view, primitive.id, role->second);
     out.as_wanted = out.as_wanted && promotion.as_wanted;
@@ -280,8 +291,8 @@ Explanation why_primitive(const ClusterView& view, const Plan& plan, const Primi
                       : formatted("  {}\n", escape_line(placed->second.why.text, sentence_length));
     }
     if (!item.disabled) {
-      out.text += formatted("  to resolve: {}\n",
-                            item.managed ? "duet property unset stop-all-resources" : command_to_manage(view, item.id));
+      out.text += way_to_manage(
+          view, item.managed ? "duet property unset stop-all-resources" : command_to_manage(view, item.id));
     }
     return out;
   }
@@ -362,7 +373,7 @@ Explanation why_members(const ClusterView& view, const Plan& plan, const std::st
     const Explanation one = why_primitive(view, plan, *primitive);
     if (one.as_wanted) continue;
     const ItemStatus item = primitive_status(view, plan, *primitive);
-    waiting = item.should_run && !item.active() && is_ordered(*group);
+    waiting = (item.should_run || item.has(ItemFlag::unclean)) && !item.active() && is_ordered(*group);
     out.text += one.text;
     out.as_wanted = false;
   }
@@ -486,7 +497,12 @@ Explanation why_node(const ClusterView& view, NodeId node) {
     out.text += "  " + fence_event_text(line, false) + "\n";
   }
   if (status.standby) out.text += formatted("  end standby: duet node unstandby {}\n", status.name);
-  if (status.maintenance) out.text += formatted("  end maintenance: duet node unmaintenance {}\n", status.name);
+  if (status.maintenance) {
+    out.text += formatted("  {}end maintenance: duet node unmaintenance {}\n", status.unclean ? "after that, " : "",
+                          status.name);
+  }
+  if (status.unclean && cluster_options(view.effective).maintenance_mode)
+    out.text += "  after that, end maintenance mode: duet property set maintenance-mode=false\n";
   if (node == view.self && !view.quorate && view.waiting_for_all) {
     out.text += "  it waits until both nodes have been seen once (wait_for_all)\n";
   }

@@ -86,8 +86,8 @@ void note_delays(Shell& shell, const Outlook& outlook, AdminReply& reply) {
 
 void warn_of_trial(Shell& shell, const Unconfirmed& trial, std::string_view what) {
   if (shell.confirm_within) return;
-  shell.warn(formatted("commit {} is on trial, and {} goes back with it", trial.since.index, what),
-             "to keep the changes on trial: duet confirm");
+  shell.warn(formatted("commit {} is not confirmed yet, and {} goes back with it", trial.since.index, what),
+             "to keep both: duet confirm");
 }
 
 void report(Shell& shell, const Invocation& call, const Change& change, const AdminReply& reply) {

@@ -26,7 +26,7 @@ duet_library(cli LAYER 11
           diagnosis/doctor_health.cpp diagnosis/status_query.cpp cluster/node_rename.cpp
           cluster/newcomer.cpp pacemaker/bounded_xpath.cpp diagnosis/panic_device.cpp completion.cpp
           cluster/node_reboot.cpp cluster/rollout.cpp cluster/init_plan.cpp cluster/init_on_both.cpp
-          cluster/planned_job.cpp cluster/consent.cpp cluster/surveys.cpp cluster/init_files.cpp
+          cluster/planned_job.cpp cluster/consent.cpp cluster/surveys.cpp cluster/init_files.cpp cluster/init_map.cpp
           keepalived/import.cpp
           cluster/newcomer_files.cpp cluster/rollout_targets.cpp
           keepalived/pair.cpp keepalived/take_over.cpp keepalived/hand_back.cpp

@@ -6,6 +6,7 @@
 
 #include "cli/agents/catalog.hpp"
 #include "cli/change/checks/agent_check.hpp"
+#include "cli/commands/cluster/rollout_targets.hpp"
 #include "cli/commands/completion_scripts.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/commands/tables/table.hpp"
@@ -13,6 +14,7 @@
 #include "cli/grammar/parse.hpp"
 #include "cli/shell/shell.hpp"
 #include "cli/words/arguments.hpp"
+#include "cli/words/tags.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
@@ -61,6 +63,20 @@ std::vector<std::string> live_names(Shell& shell, const Command& command) {
   for (const auto& clone : config.clones) names.push_back(clone.id);
   for (const auto& primitive : config.primitives) names.push_back(primitive.id);
   return names;
+}
+
+/// The ids of the constraints of one kind, or with an empty `kind` of all.
+std::vector<std::string> constraint_names(const ClusterConfig& config, std::string_view kind) {
+  std::vector<std::string> ids;
+  const auto add = [&](std::string_view own, const auto& constraints) {
+    if (!kind.empty() && kind != own) return;
+    for (const auto& constraint : constraints) ids.push_back(constraint.id);
+  };
+  add("location", config.locations);
+  add("location", config.rules);
+  add("order", config.orders);
+  add("colocation", config.colocations);
+  return ids;
 }
 
 bool is_among_words(std::string_view word, std::string_view list) {
@@ -153,6 +169,16 @@ class Completer {
     if (words == "help") {
       if (given == 0) offer_all(topic_names());
       offer_all(next_words(command_table(), join(line_.args, " "), Words::that_work));
+    } else if (words == "rollout") {
+      if (given % 2 == 0) offer_files_of_services();  // the shell completes each FILE
+    } else if (is_among_words(words, "rollback show diff")) {
+      if (given < line_.command->max_args) offer_commits();
+    } else if (words.starts_with("alert ")) {
+      if (given == 0 || words.ends_with(" delete")) offer_alerts();
+    } else if (words.starts_with("constraint ") && words.ends_with(" delete")) {
+      offer_constraints();
+    } else if (words == "tag" || words == "tag delete" || (words == "tag update" && given == 0)) {
+      offer_tags();
     } else if (words.starts_with("property ")) {
       offer_properties();
     } else if (verb == "describe" || verb == "list") {
@@ -178,6 +204,60 @@ class Completer {
     } else {
       offer_all(live_names(shell_, *line_.command));
     }
+  }
+
+  /// What `rollout` takes as a NAME: paths, and once a word is begun also short names.
+  void offer_files_of_services() {
+    const auto view = shell_.view();
+    if (!view) return;
+    const ClusterConfig& config = (*view)->effective;
+    const auto own = survey_of(shell_, (*view)->node_name);
+    const auto offer_if_read = [&](const std::string& name) {
+      if (name.starts_with(line_.begun) && find_target(own, config, name)) offer(name);
+    };
+    for (const auto& [path, file] : own.value_or(NodeSurvey{}).by_path) {
+      if (file.kind != EntryKind::plain) continue;
+      offer_if_read(path);
+      if (!line_.begun.empty()) offer_if_read(path.substr(path.rfind('/') + 1));
+    }
+    if (!found_.empty()) return;
+    for (const Primitive& primitive : config.primitives) {
+      if (!primitive.meta.contains(ready_files_name)) continue;
+      for (const std::string& name : listed_names(primitive.meta.at(ready_files_name))) offer_if_read(name);
+    }
+  }
+
+  void offer_commits() {
+    constexpr std::uint32_t newest = 100;
+    for (const HistoryItem& commit : shell_.history(newest, true).value_or(HistoryReply{}).items)
+      offer(std::to_string(commit.position.index));
+  }
+
+  void offer_alerts() {
+    const std::string_view words = line_.command->words;
+    const auto view = shell_.view();
+    if (!view || words == "alert create") return;
+    const bool of_recipient = words.contains("recipient") && !words.ends_with(" add");
+    for (const Alert& alert : (*view)->effective.alerts) {
+      if (!of_recipient) offer(alert.id);
+      if (!of_recipient && words != "alert test") continue;
+      for (const AlertRecipient& recipient : alert.recipients) offer(recipient.id);
+    }
+  }
+
+  void offer_constraints() {
+    const auto view = shell_.view();
+    if (!view) return;
+    const auto words = split(line_.command->words, ' ');
+    const std::string_view kind = words.size() > 2 ? words[1] : std::string_view{};
+    offer_all(constraint_names((*view)->effective, kind));
+    if (kind == "order" || kind == "colocation") offer_all(live_names(shell_, *line_.command));
+  }
+
+  void offer_tags() {
+    const auto view = shell_.view();
+    if (!view) return;
+    for (const auto& tag : tags_of((*view)->effective)) offer(tag.first);
   }
 
   void offer_properties() {

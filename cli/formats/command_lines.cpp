@@ -304,8 +304,8 @@ std::string command_text(std::string_view command) {
   return text + '\n';
 }
 
-std::string wrapped_command_text(std::string_view command) {
-  constexpr std::size_t width = 98;  // before the blank and the backslash
+std::string wrapped_command_text(std::string_view command, std::size_t margin) {
+  const std::size_t width = 98 - margin;  // before the blank and the backslash
   const std::vector<std::string_view> words = written_words(command);
   std::string text;
   std::string line{words.front()};

@@ -44,7 +44,7 @@ struct CommandLine {
 /// the frame or for a command.
 [[nodiscard]] std::string command_text(std::string_view command);
 /// The same, in continued lines of at most 100 columns. A longer word has a line of its own.
-[[nodiscard]] std::string wrapped_command_text(std::string_view command);
+[[nodiscard]] std::string wrapped_command_text(std::string_view command, std::size_t margin = 0);
 
 /// `what` as error 65 of that line.
 [[nodiscard]] Failure at_line(std::size_t number, Failure what);

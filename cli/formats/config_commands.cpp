@@ -6,12 +6,14 @@
 #include <set>
 
 #include "cli/formats/alert_text.hpp"
+#include "cli/formats/command_lines.hpp"
 #include "cli/formats/config_text.hpp"
 #include "cli/words/arguments.hpp"
 #include "cli/words/words.hpp"
 #include "core/agentapi/secrets.hpp"
 #include "core/base/duration_text.hpp"
 #include "core/base/format.hpp"
+#include "core/base/text.hpp"
 #include "core/model/config/alerts.hpp"
 #include "core/model/config/clone.hpp"
 #include "core/model/config/group_order.hpp"
@@ -251,11 +253,12 @@ std::vector<std::string> short_commands(const ClusterConfig& config, const OwnOp
   return CommandWriter{config, all, Secrets::hidden, own}.run();
 }
 
-CommandDifference command_difference(const ClusterConfig& before, const ClusterConfig& after) {
+CommandDifference command_difference(const ClusterConfig& before, const ClusterConfig& after,
+                                     const OwnOperations& own) {
   // Compared with their secrets, shown without: that another password is another configuration must not be lost.
   const std::vector<std::string> all;
-  const auto old_lines = CommandWriter{before, all, Secrets::shown}.run();
-  const auto new_lines = CommandWriter{after, all, Secrets::shown}.run();
+  const auto old_lines = CommandWriter{before, all, Secrets::shown, own}.run();
+  const auto new_lines = CommandWriter{after, all, Secrets::shown, own}.run();
   const auto only_in = [](const std::vector<std::string>& lines, const std::vector<std::string>& others,
                           const std::vector<std::string>& shown) {
     const std::set<std::string_view> known{others.begin(), others.end()};
@@ -265,14 +268,18 @@ CommandDifference command_difference(const ClusterConfig& before, const ClusterC
     }
     return left;
   };
-  return {only_in(old_lines, new_lines, config_commands(for_export(before), all)),
-          only_in(new_lines, old_lines, config_commands(for_export(after), all))};
+  return {only_in(old_lines, new_lines, short_commands(for_export(before), own)),
+          only_in(new_lines, old_lines, short_commands(for_export(after), own))};
 }
 
 std::string difference_text(const CommandDifference& difference) {
   std::string text;
-  for (const auto& line : difference.removed) text += "- " + line + "\n";
-  for (const auto& line : difference.added) text += "+ " + line + "\n";
+  const auto add = [&](std::string_view sign, const std::string& command) {
+    const std::string lines = wrapped_command_text(command, sign.size());
+    for (const std::string_view line : split(lines, '\n')) text += formatted("{}{}\n", sign, line);
+  };
+  for (const auto& command : difference.removed) add("- ", command);
+  for (const auto& command : difference.added) add("+ ", command);
   return text;
 }
 

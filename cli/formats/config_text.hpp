@@ -38,8 +38,10 @@ struct CommandDifference {
   std::vector<std::string> removed;
   std::vector<std::string> added;
 };
-[[nodiscard]] CommandDifference command_difference(const ClusterConfig& before, const ClusterConfig& after);
-/// "- duet ..." and "+ duet ..." lines: what `diff` and `show` print, and the plan of `apply`.
+/// With `own`, as in short_commands().
+[[nodiscard]] CommandDifference command_difference(const ClusterConfig& before, const ClusterConfig& after,
+                                                   const OwnOperations& own = {});
+/// "- duet ..." and "+ duet ..." lines. A long command is continued as in an export.
 [[nodiscard]] std::string difference_text(const CommandDifference& difference);
 
 /// Stands in the place of a secret, in text and JSON.

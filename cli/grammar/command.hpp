@@ -38,6 +38,12 @@ struct Command {
   std::string_view synopsis = {};  ///< arguments after the words, empty if there are none
   std::string_view summary = {};   ///< first line of the help
   std::string_view options = {};   ///< names of its own options, separated by blanks: "group before after"
+  /// Accepted options that make no difference to it, such as --wait where the work is done at its end.
+  std::string_view idle = {};
+  std::string_view meanings = {};  ///< lines "option[=VALUE] | text", where the option's own text does not fit it
+  std::string_view danger = {};    ///< what can be lost by it
+  std::string_view force = {};     ///< what --force does; empty: nothing but answer its question
+  std::string_view asks = {};      ///< what --yes confirms; empty: it asks nothing
   std::string_view examples = {};  ///< lines "arguments | explanation"; the help puts "duet WORDS" in front
   std::string_view exits = {};     ///< meaning of exit codes beyond 0
   std::string_view see = {};
@@ -57,6 +63,11 @@ inline constexpr std::string_view without_commit = "confirm-within";
 inline constexpr std::string_view without_forecast = "confirm-within brief";
 /// The same for a command that may stop or move resources all the same.
 inline constexpr std::string_view without_guard = "confirm-within brief safe no-strict";
+
+/// For Command::force.
+inline constexpr std::string_view despite_outage = "go on although a running service would be left down";
+inline constexpr std::string_view despite_checks =
+    "go on although a check of the settings fails, or a running service would be left down";
 
 using CommandTable = std::span<const std::span<const Command>>;
 
@@ -81,5 +92,7 @@ struct OptionInfo {
 [[nodiscard]] const OptionInfo* find_option(char letter);
 /// Whether this command takes this option.
 [[nodiscard]] bool accepts(const Command& command, const OptionInfo& option);
+/// Whether the option is worth a line in the help of this command. The global ones are in `duet help options`.
+[[nodiscard]] bool matters(const Command& command, const OptionInfo& option);
 
 }  // namespace duet::cli

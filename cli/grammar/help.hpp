@@ -14,6 +14,8 @@ namespace duet::cli {
 [[nodiscard]] std::string command_help(CommandTable table, const Command& command);
 /// The commands of a group such as "resource group", one line each.
 [[nodiscard]] std::string group_help(CommandTable table, std::string_view prefix);
+/// The options that every command accepts: `duet help options`.
+[[nodiscard]] std::string global_options_help();
 /// `duet` alone: the commands to start with, all commands by subject, and the help topics.
 [[nodiscard]] std::string top_help(CommandTable table, const std::vector<std::string>& topics);
 /// The name of the page in section 8 that describes the command.

@@ -31,9 +31,9 @@ constexpr std::array known_options{
                "use this file instead of the cluster's corosync.conf, as in pcs"},
     OptionInfo{"request-timeout", "", 0, Arity::required, everywhere, "N",
                "seconds to wait for a response (default 60)"},
-    OptionInfo{"yes", "", 'y', Arity::none, everywhere, "", "answer a question without a prompt"},
-    OptionInfo{"force", "", 0, Arity::none, everywhere, "", "go on although a check refuses"},
-    OptionInfo{"skip-check", "", 0, Arity::required, everywhere, "ID", "skip the named check"},
+    OptionInfo{"yes", "", 'y', Arity::none, everywhere, "", "answer a command's question without a prompt"},
+    OptionInfo{"force", "", 0, Arity::none, everywhere, "", "go on although a check refuses; implies --yes"},
+    OptionInfo{"skip-check", "", 0, Arity::required, everywhere, "ID", "skip one check; duet(8) lists them"},
     OptionInfo{"wait", "", 0, Arity::optional, for_changes, "N",
                "wait for the change to take effect, at most N (30, 30s, 2min)"},
     OptionInfo{"dry-run", "simulate", 0, Arity::none, for_changes, "",
@@ -42,10 +42,9 @@ constexpr std::array known_options{
                "roll the change back after T unless you run 'duet confirm'"},
     OptionInfo{"brief", "", 0, Arity::none, for_changes, "", "with --dry-run: list only the affected ids"},
     OptionInfo{"safe", "", 0, Arity::none, for_changes, "",
-               "also refuse a doubt, and a stop or move of other resources"},
+               "also refuse a risk that is only a warning otherwise, and a stop or move of other resources"},
     OptionInfo{"back", "", 0, Arity::none, if_listed, "", "return to what the last roll-out has replaced"},
-    OptionInfo{"strict", "", 0, Arity::none, if_listed, "",
-               "only this resource, not its whole group; for move: same as --safe"},
+    OptionInfo{"strict", "", 0, Arity::none, if_listed, "", "only this resource, not its whole group"},
     OptionInfo{"no-strict", "", 0, Arity::none, for_changes, "", "with --safe: allow other resources to move"},
     OptionInfo{"if-exists", "", 0, Arity::none, if_listed, "", "do not fail if the object does not exist"},
     OptionInfo{"full", "", 0, Arity::none, if_listed, "", "show all details"},
@@ -67,22 +66,20 @@ constexpr std::array known_options{
     OptionInfo{"after", "", 0, Arity::required, if_listed, "ID", "insert it after this group member"},
     OptionInfo{"disabled", "", 0, Arity::none, if_listed, "", "create it disabled, so that it does not start"},
     OptionInfo{"agent-validation", "", 0, Arity::none, if_listed, "", "also have the agent validate the parameters"},
-    OptionInfo{"promoted", "master", 0, Arity::none, if_listed, "",
-               "the promoted role; for create: same as 'promotable'"},
+    OptionInfo{"promoted", "master", 0, Arity::none, if_listed, "", "only the promoted role of a clone"},
     OptionInfo{"clone", "", 0, Arity::none, if_listed, "", "same as the word 'clone'"},
     OptionInfo{"future", "", 0, Arity::none, if_listed, "",
                "as in pcs: 'meta' after 'clone' or 'promotable' is for the clone"},
     OptionInfo{"no-default-ops", "", 0, Arity::none, if_listed, "",
                "add only the monitor operations from the agent's metadata"},
-    OptionInfo{"no-proof", "", 0, Arity::none, if_listed, "", "do not test the device first"},
+    OptionInfo{"no-proof", "", 0, Arity::none, if_listed, "", "do not test the fence device first"},
     OptionInfo{"no-watchdog-validation", "", 0, Arity::none, if_listed, "", "accept a watchdog that is not there yet"},
     OptionInfo{"no-stop", "", 0, Arity::none, if_listed, "", "delete the resource without stopping it first"},
     OptionInfo{"monitor", "", 0, Arity::none, if_listed, "",
                "also enable (manage) or disable (unmanage) the monitor operations"},
     OptionInfo{"off", "", 0, Arity::none, if_listed, "", "leave the node powered off"},
     OptionInfo{"node", "", 0, Arity::required, if_listed, "NODE", "only this node"},
-    OptionInfo{"name", "", 0, Arity::required, if_listed, "N",
-               "only this attribute; for cluster setup: the cluster name"},
+    OptionInfo{"name", "", 0, Arity::required, if_listed, "N", "only this attribute"},
     OptionInfo{"resource", "", 0, Arity::required, if_listed, "ID", "only this resource"},
     OptionInfo{"lifetime", "", 0, Arity::required, if_listed, "T", "how long the constraint lasts"},
     OptionInfo{"expired", "", 0, Arity::none, if_listed, "", "only expired constraints"},
@@ -100,7 +97,7 @@ constexpr std::array known_options{
     OptionInfo{"incidents", "", 0, Arity::none, if_listed, "", "list the incidents with their outages, newest first"},
     OptionInfo{"count", "", 'n', Arity::required, if_listed, "N", "number of entries to show"},
     OptionInfo{"token", "", 0, Arity::required, if_listed, "CODE",
-               "code from 'duet token' on the peer, - or @FILE; setup: corosync token timeout"},
+               "the code that 'duet token' has printed on the other node; also - or @FILE"},
     OptionInfo{"username", "", 'u', Arity::required, if_listed, "USER",
                "administrator account on the other node, such as hacluster"},
     OptionInfo{"password", "", 'p', Arity::required, if_listed, "-|@FILE",
@@ -113,8 +110,7 @@ constexpr std::array known_options{
     OptionInfo{"enable", "", 0, Arity::none, if_listed, "", "also start the cluster at boot"},
     OptionInfo{"start", "", 0, Arity::none, if_listed, "", "also start the cluster now"},
     OptionInfo{"no-start", "", 0, Arity::none, if_listed, "", "set the cluster up without starting it"},
-    OptionInfo{"overwrite", "", 0, Arity::none, if_listed, "",
-               "destroy a node's existing cluster; for report: replace an existing file"},
+    OptionInfo{"overwrite", "", 0, Arity::none, if_listed, "", "replace an existing file"},
     OptionInfo{"transport", "", 0, Arity::required, if_listed, "TYPE", "knet, udpu or udp (pcs 0.9 syntax)"},
     OptionInfo{"wait_for_all", "", 0, Arity::required, if_listed, "0|1",
                "set the quorum option wait_for_all (pcs 0.9 syntax)"},
@@ -192,6 +188,17 @@ bool accepts(const Command& command, const OptionInfo& option) {
     if (name == option.name) return true;
   }
   return false;
+}
+
+bool matters(const Command& command, const OptionInfo& option) {
+  if (!accepts(command, option)) return false;
+  if (std::ranges::contains(split(command.idle, ' '), option.name))
+    return std::ranges::contains(split(command.synopsis, " []|="), "--" + std::string{option.name});
+  if (option.name == "force") return !command.force.empty();
+  if (option.name == "yes") return !command.asks.empty();
+  if (option.name == "file") return command.works_on == WorksOn::given_file;
+  if (option.name == "output-format") return command.json || command.cmd || command.kind == Kind::change;
+  return option.where != everywhere;
 }
 
 }  // namespace duet::cli

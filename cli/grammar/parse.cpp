@@ -158,7 +158,8 @@ std::unexpected<Failure> no_command(CommandTable table, const std::vector<std::s
   }
   const std::string typed = lead + words[known];
   std::vector<std::string> meant = commands_with_words(table, typed);
-  if (const std::string usual = usual_meaning(table, typed); !usual.empty()) meant = {usual};
+  const std::string next = known + 1 < words.size() ? words[known + 1] : "";
+  if (const std::string usual = usual_meaning(table, typed, next); !usual.empty()) meant = {usual};
   if (const std::string best = nearest(words[known], next_words(table, prefix)); meant.empty() && !best.empty())
     meant = {lead + best};
   std::string fix = formatted("duet {}--help", lead);

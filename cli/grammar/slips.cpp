@@ -58,6 +58,12 @@ constexpr auto verb_slips = std::to_array<Slip>({
     {"rm;delete;remove", "unset"},
 });
 
+/// These are meant if a name follows, as in systemctl.
+constexpr auto named_slips = std::to_array<Slip>({
+    {"start;up;enable", "resource enable"},
+    {"stop;down;disable", "resource disable"},
+});
+
 constexpr auto option_slips = std::to_array<Slip>({
     {"--json;-j;-o;--format;--output", "--output-format=json"},
     {"--xml", "--output-format=xml"},
@@ -68,7 +74,10 @@ constexpr auto option_slips = std::to_array<Slip>({
 
 }  // namespace
 
-std::string usual_meaning(CommandTable table, std::string_view typed) {
+std::string usual_meaning(CommandTable table, std::string_view typed, std::string_view next) {
+  for (const Slip& slip : named_slips) {
+    if (slip.has(typed) && !next.empty() && next_words(table, next).empty()) return std::string{slip.meant};
+  }
   for (const Slip& slip : command_slips) {
     if (slip.has(typed)) return std::string{slip.meant};
   }

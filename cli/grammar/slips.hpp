@@ -9,8 +9,9 @@
 
 namespace duet::cli {
 
-/// The command that people usually mean by `typed`, such as "resource start". Empty if none is known.
-[[nodiscard]] std::string usual_meaning(CommandTable table, std::string_view typed);
+/// The command that people usually mean by `typed`, such as "resource start", before the word `next`. Empty if none is
+/// known.
+[[nodiscard]] std::string usual_meaning(CommandTable table, std::string_view typed, std::string_view next);
 
 /// The commands that have these words in another order or with further words, at most three.
 [[nodiscard]] std::vector<std::string> commands_with_words(CommandTable table, std::string_view typed);

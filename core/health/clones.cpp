@@ -13,6 +13,8 @@
 #include "core/model/config/members.hpp"
 #include "core/model/reports/finding_codes.hpp"
 #include "core/model/state/node_attributes.hpp"
+#include "core/policy/forecast.hpp"
+#include "core/policy/plan.hpp"
 
 namespace duet {
 
@@ -48,11 +50,26 @@ std::string why_not_promoted(const ClusterView& view, const Plan& plan, const Gr
   return formatted("it is to be promoted on {}", view.effective.node_name(*role.node));
 }
 
-/// Warns of an instance that cannot be promoted: the pair looks healthy, but the next failure would lose the role.
-std::optional<Finding> missing_successor(const ClusterView& view, const Plan& plan, const GroupStatus& instance) {
+/// The plan once `node` is lost and known to be off. That it could not be fenced is a reason of its own.
+Plan plan_after_loss(const ClusterView& view, NodeId node) {
+  ClusterConfig config = view.effective;
+  config.properties["stonith-enabled"] = "false";
+  ClusterState state = view.state;
+  static_cast<void>(lose_node(config, state, node));
+  return make_plan({config, state, view.quorate, {}, false});
+}
+
+/// Warns of an instance that could not be promoted after the loss of `holder`: the pair looks healthy, but the next
+/// failure would lose the role.
+std::optional<Finding> missing_successor(const ClusterView& view, const Plan& plan, const GroupStatus& instance,
+                                         NodeId holder) {
   const ItemStatus& item = instance.items.front();
   if (!item.active() || item.promoted) return std::nullopt;
-  const NodeVerdict& verdict = plan.promotion.at(item.id).verdicts.at(view.effective.node(item.nodes.front())->id);
+  const auto verdict_in = [&](const Plan& one) {
+    return one.promotion.at(item.id).verdicts.at(view.effective.node(item.nodes.front())->id);
+  };
+  if (verdict_in(plan).allowed) return std::nullopt;  // saves a plan; uncovered_reasons() has what only the loss causes
+  const NodeVerdict verdict = verdict_in(plan_after_loss(view, holder));
   if (verdict.allowed || verdict.why.empty()) return std::nullopt;
   if (traits_of_text(item.agent).elects_late && verdict.why.front().reason == Reason::promotion_score &&
       !node_attribute(view.effective, view.state, *view.effective.node(item.nodes.front()),
@@ -150,7 +167,7 @@ std::vector<Finding> clone_health(const ClusterView& view, const Plan& plan, std
                        formatted("{} is promoted on both nodes", first.clone), why});
   }
   for (const GroupStatus& instance : instances) {
-    auto reason = promoted.empty() ? std::nullopt : missing_successor(view, plan, instance);
+    auto reason = promoted.empty() ? std::nullopt : missing_successor(view, plan, instance, promoted.front());
     if (reason) reasons.push_back(std::move(*reason));
   }
   return reasons;

@@ -29,7 +29,7 @@ std::pair<std::string, std::string> lag_words(const RolledOutFile& file, const s
           lacks + ": the file fails the test there",
           formatted("repair {}, which then catches up; for the complaint, on {}: {} --dry-run", behind, ahead, again)};
     case Lag::failed:
-      return {lacks + ": the file has failed its installation or trial there",
+      return {lacks + ": the file could not be installed there, or the service failed with it",
               formatted("duet events; repair {}, then on {}: {}", behind, ahead, again)};
     case Lag::conflict:
       return {formatted("{} has changed on both {} and {} while they were apart, so neither was overwritten", file.name,

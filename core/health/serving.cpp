@@ -141,6 +141,43 @@ void add_left_alone(const ClusterView& view, const GroupStatus& group, const Ite
   }
 }
 
+/// A service that the cluster leaves alone is not recovered when its node is lost. Once that node is known to be off,
+/// the service is stopped. Without a last node it may be new, and wait for the end of the maintenance as intended.
+std::optional<Finding> unattended_loss(const ClusterView& view, const GroupStatus& group) {
+  if (!group.clone.empty() || cluster_options(view.effective).stop_all_resources) return std::nullopt;
+  for (const ItemStatus& item : group.items) {
+    const Primitive* primitive = view.effective.primitive(item.id);
+    const auto state = view.state.resources.find(item.id);
+    if (primitive == nullptr || state == view.state.resources.end() || item.managed || item.disabled) continue;
+    const ResourceOptions options = resource_options(view.effective, *primitive);
+    const bool is_unmanaged = !options.managed && !options.maintenance;
+    const std::string name = !group.id.empty() && &item == &group.items.front() ? group.id : item.id;
+    if (item.role == RunState::unknown && item.has(ItemFlag::unclean)) {
+      return Finding{Code::resource_not_recovered,
+                     Severity::unknown,
+                     name,
+                     item.first_node(),
+                     formatted("{} may be down: it ran on {}, which is unreachable, and it is not taken over {}", name,
+                               item.first_node(), is_unmanaged ? "while it is unmanaged" : "in maintenance"),
+                     "duet why " + name};
+    }
+    const auto is_probed = [&](NodeId node) {
+      const ResourceOnNode* on = view.state.find(item.id, node);
+      return on != nullptr && on->probed;
+    };
+    // add_left_alone() has the unmanaged ones.
+    if (item.role == RunState::stopped && !is_unmanaged && std::ranges::all_of(view.state.joined(), is_probed)) {
+      return Finding{Code::resource_not_recovered,
+                     state->second.last_node ? Severity::error : Severity::warning,
+                     name,
+                     "",
+                     formatted("{} runs on no node, and is not started in maintenance", name),
+                     "duet why " + name};
+    }
+  }
+  return std::nullopt;
+}
+
 std::string unanswered_probe_text(const ObjectId& id, const std::string& node) {
   return formatted("the probe of {} on {} has not shown yet that it is stopped there", id, node);
 }
@@ -241,6 +278,7 @@ std::vector<Finding> unserved_reasons(const ClusterView& view, const StatusModel
   std::vector<Finding> reasons = hung_servers(view);
   add_silent_services(view, reasons);
   for (const GroupStatus& group : model.resources) {
+    if (auto loss = unattended_loss(view, group)) reasons.push_back(std::move(*loss));
     for (const ItemStatus& item : group.items) add_left_alone(view, group, item, reasons);
   }
   for (const auto& [id, owner] : temporary_stops(view.effective)) {

@@ -21,7 +21,7 @@
 #include "core/model/config/members.hpp"
 #include "core/model/config/stateless.hpp"
 #include "core/model/options/options.hpp"
-#include "core/model/reports/finding_codes.hpp"
+#include "core/model/reports/finding_traits.hpp"
 #include "core/policy/crash_loop.hpp"
 
 namespace duet {
@@ -105,8 +105,8 @@ class Judge {
     }
     if (view_.committed.unconfirmed) unconfirmed(*view_.committed.unconfirmed);
     // Any other reason would be told again by this one, which also costs two more plans.
-    if (model_.reasons.empty()) add_all(uncovered_reasons(view_));
-    add_all(expiring_certificates(view_));  // they last for days, and must hide no other reason
+    if (std::ranges::all_of(model_.reasons, is_beside_placement)) add_all(uncovered_reasons(view_));
+    add_all(expiring_certificates(view_));
     finish();
   }
 
@@ -324,8 +324,10 @@ class Judge {
       const auto missing = std::ranges::find(model_.nodes, false, &NodeStatus::online);
       const bool waits = view_.waiting_for_all && missing != model_.nodes.end();
       add({Code::no_quorum, Severity::warning, "", "",
-           waits && has_stateless_marks(view_.effective) ? "no quorum: only stateless services are started"
-                                                         : "no quorum: nothing new is started",
+           formatted("no quorum: {}{}",
+                     waits && has_stateless_marks(view_.effective) ? "only stateless services are started"
+                                                                   : "nothing new is started",
+                     waits ? formatted(", because {} has booted alone", view_.node_name) : ""),
            waits ? "duet why " + missing->name : "duet quorum status"});
     }
   }
@@ -333,8 +335,9 @@ class Judge {
   void switches() {
     const ClusterOptions options = cluster_options(view_.effective);
     if (options.maintenance_mode) {
+      const auto lost = std::ranges::find(model_.nodes, true, &NodeStatus::unclean);  // it holds changes back
       add({Code::maintenance_mode, Severity::warning, "", "", "maintenance-mode=true: nothing is started or stopped",
-           "duet property set maintenance-mode=false"});
+           lost != model_.nodes.end() ? "duet why " + lost->name : "duet property set maintenance-mode=false"});
     }
     if (options.stop_all_resources) {
       add({Code::stop_all_resources, Severity::warning, "", "", "stop-all-resources=true: everything is kept stopped",
@@ -491,7 +494,9 @@ std::string fencing_clause(const ClusterView& view, NodeId target) {
   if (progress == view.fencing.end()) {
     if (!options.stonith_enabled || is_stateless_pair(view.effective)) return "is unreachable";
     const NodeHost* host = cut_off(view) == nullptr ? silent_host_of(view, target) : nullptr;
+    const bool is_alone = view.waiting_for_all && !view.quorate;
     return "is unreachable and not confirmed to be off" +
+           (is_alone ? formatted(", and {} has booted alone", view.node_name) : "") +
            (host == nullptr ? "" : ": " + silent_host_text(host->address, view.effective.node_name(target)));
   }
   if (progress->attempts == 0 || progress->last_error.empty()) {

@@ -46,6 +46,7 @@ Attributes agent_environment(const AlertDestination& to, const Notification& not
                          {"DUET_alert_id", notification.id},
                          {"DUET_alert_text", notification.text},
                          {"DUET_alert_details", notification.details}};
+  if (const auto job = variables.extract(planned_job_key)) environment["DUET_alert_planned_job"] = job.mapped();
   for (const auto& [name, value] : variables) {
     environment["CRM_alert_" + name] = value;
     environment["CRM_notify_" + name] = value;

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <map>
 #include <nlohmann/json.hpp>
+#include <ranges>
 
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
@@ -192,24 +193,44 @@ std::optional<Notification> notification_of(const ClusterEvent& event, const Clu
 }
 
 Notification health_notification(const Origin& origin, std::int64_t unix_ms, std::string_view previous, Health health,
-                                 const std::vector<Finding>& reasons) {
+                                 std::vector<HealthReason> reasons) {
   const std::string_view state = to_string(health);
-  Notification made{
-      .kind = AlertKind::health,
-      .unix_ms = unix_ms,
-      .text = formatted("health is {}{}", state, reasons.empty() ? "" : ": " + headline_of(reasons.front())),
-      .variables = attribute_variables(origin.node, origin.node_id, "cluster-health", state)};
+  const bool is_same = state == previous;
+  // Among warnings, none is worse than another.
+  if (is_same || health == Health::warning) std::ranges::stable_sort(reasons, std::greater{}, &HealthReason::is_new);
+  const std::string headline = reasons.empty() ? "" : headline_of(reasons.front().finding);
+  Notification made{.kind = AlertKind::health,
+                    .unix_ms = unix_ms,
+                    .text = is_same ? formatted("health is still {}; new: {}", state, headline)
+                                    : formatted("health is {}{}{}", state, reasons.empty() ? "" : ": ", headline),
+                    .variables = attribute_variables(origin.node, origin.node_id, "cluster-health", state)};
   made.variables["desc"] = made.text;
   Body listed = Body::array();
-  for (const Finding& reason : reasons) {
-    if (listed.size() == health_reasons_max) break;
-    listed.push_back({{"text", reason.text}, {"next", reason.fix}});
-    add_detail(made.details,
-               reason.fix.empty() ? std::string{reason.text} : formatted("{} ({})", reason.text, reason.fix));
+  for (const auto& [reason, is_new] : reasons | std::views::take(health_reasons_max)) {
+    listed.push_back({{"text", reason.text}, {"next", reason.fix}, {"code", to_string(reason.code)}, {"new", is_new}});
+    add_detail(made.details, reason.fix.empty() ? std::string{reason.text} : formatted("{} ({})", reason.text, reason.fix));
   }
+  if (reasons.size() > listed.size())
+    add_detail(made.details, formatted("{} more reasons (duet why health)", reasons.size() - listed.size()));
   return completed(
       std::move(made), origin, "health", "health",
       {{"state", ascii_lower(state)}, {"previous", ascii_lower(previous)}, {"reasons", std::move(listed)}});
+}
+
+Notification during_job(Notification made, const std::string& title) {
+  if (title.empty()) return made;
+  const std::string remark = "; during the planned " + escape_line(title, 200);
+  const auto add_remark = [&](std::string text) { return text.contains(remark) ? text : text + remark; };
+  made.text = add_remark(made.text);
+  // For the other kinds, agents compare it with Pacemaker's words.
+  if (made.kind == AlertKind::health || made.kind == AlertKind::summary)
+    made.variables["desc"] = add_remark(made.variables["desc"]);
+  made.variables[planned_job_key] = title;
+  Body body = Body::parse(made.body);
+  body["text"] = add_remark(body["text"].get<std::string>());
+  body[planned_job_key] = title;
+  made.body = cli::json_text(body, -1);
+  return made;
 }
 
 Notification attribute_notification(const ClusterView& view, const Node& node, const std::string& name,
@@ -261,19 +282,25 @@ std::optional<Notification> summarize(const Burst& burst, const std::set<AlertKi
   const std::vector<MoveRecord> moves = has_resources ? burst.moves : std::vector<MoveRecord>{};
   for (const MoveRecord& move : moves) add_detail(made.details, cli::move_sentence(move));
   Body listed = Body::array();
+  std::string job;
   for (const Notification* item : items) {
     const std::string time = cli::iso_time_ms(item->unix_ms);
     add_detail(made.details, time + " " + item->text);
+    for (const std::string_view reason : split(item->details, '\n') | std::views::drop(1))  // the text has the first
+      add_detail(made.details, formatted("  also: {}", reason));
+    if (job.empty()) job = variable(*item, planned_job_key);
     if (listed.size() == summary_items_max) continue;
     listed.push_back({{"kind", to_string(item->kind)}, {"time", time}, {"text", item->text}});
+    if (item->kind == AlertKind::health) listed.back()["details"] = item->details;
   }
-  return completed(std::move(made), burst.origin, formatted("summary-{}", lead->event), "summary",
+  made = completed(std::move(made), burst.origin, formatted("summary-{}", lead->event), "summary",
                    {{"failover", failover},
                     {"served", burst.served_ms.has_value()},
                     {"served_after_ms", burst.served_ms.value_or(0)},
                     {"moves", cli::moves_json(moves)},
                     {"count", items.size()},
                     {"items", std::move(listed)}});
+  return during_job(std::move(made), job);
 }
 
 }  // namespace duet::alertd

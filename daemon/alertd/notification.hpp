@@ -38,12 +38,23 @@ struct Notification {
 /// or the result of a fencing. A failed fencing also has `call`, the health's call for a person.
 [[nodiscard]] std::optional<Notification> notification_of(const ClusterEvent& event, const ClusterView& view,
                                                           const std::optional<Finding>& call = {});
+
+struct HealthReason {
+  Finding finding;
+  bool is_new = true;  ///< no earlier notification has had it
+};
+/// `reasons`: the worst first. If the state is the `previous` one, the text names the new reasons.
 [[nodiscard]] Notification health_notification(const Origin& origin, std::int64_t unix_ms, std::string_view previous,
-                                               Health health, const std::vector<Finding>& reasons);
+                                               Health health, std::vector<HealthReason> reasons);
 /// An empty `value` means that the attribute was removed.
 [[nodiscard]] Notification attribute_notification(const ClusterView& view, const Node& node, const std::string& name,
                                                   const std::string& value);
 [[nodiscard]] Notification test_notification(const Origin& origin, std::int64_t unix_ms);
+
+/// The key in Notification::variables that has the title of the planned job. It is no variable of Pacemaker.
+inline constexpr const char* planned_job_key = "planned_job";
+/// Makes the notification say that it falls into the planned job `title`, unless that is empty.
+[[nodiscard]] Notification during_job(Notification made, const std::string& title);
 
 /// Everything between a disturbance and the moment when the cluster is at rest again.
 struct Burst {

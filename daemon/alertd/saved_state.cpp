@@ -24,7 +24,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Origin, cluster, node, node_id)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(AlertSetup, origin, alerts)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Notification, kind, id, unix_ms, event, text, variables, details, body)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Progress, started, event, event_ms, peer_state, health, sent_unknown,
-                                                handed_over, attributes)
+                                                handed_over, attributes, reasons)
 
 void to_json(nlohmann::json& json, const Queue& queue) {
   json = {{"waiting", queue.waiting},
@@ -50,7 +50,9 @@ template <class Value>
 std::string file_text(const Value& value) {
   nlohmann::json json = value;
   json["format"] = state_format;
-  if (!json.value("is_public", true)) json.erase("is_public");  // the state of an earlier release keeps its bytes
+  // The state of an earlier release keeps its bytes.
+  if (!json.value("is_public", true)) json.erase("is_public");
+  if (json.contains("progress") && json["progress"]["reasons"].empty()) json["progress"].erase("reasons");
   return json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 

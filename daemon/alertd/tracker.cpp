@@ -5,10 +5,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "core/base/format.hpp"
 #include "core/base/limits.hpp"
 #include "core/health/person_needed.hpp"
 #include "core/model/config/members.hpp"
-#include "core/model/reports/finding_codes.hpp"
+#include "core/model/reports/finding_traits.hpp"
 #include "status/incidents.hpp"
 #include "status/moves.hpp"
 
@@ -43,6 +44,15 @@ bool is_at_rest(const ClusterView& view) {
   return true;
 }
 
+/// The same for as long as the fault lasts, whatever ages and counts its text has. A code that stands for many faults
+/// names each before the first colon.
+std::string key_of_reason(const Finding& reason) {
+  Finding reworded = reason;
+  reworded.text += '.';
+  const std::string fault = reason.repeats(reworded) ? "" : reason.text.substr(0, reason.text.find(": "));
+  return formatted("{}|{}|{}|{}|{}", to_string(reason.code), reason.subject, reason.node, reason.part, fault);
+}
+
 const ClusterEvent* find_event(const std::vector<ClusterEvent>& history, std::uint64_t number) {
   const auto found = std::ranges::lower_bound(history, number, {}, &ClusterEvent::number);
   return found != history.end() && found->number == number ? &*found : nullptr;
@@ -56,6 +66,8 @@ Tracker::Tracker(Progress progress, std::vector<Notification> pending, Instant n
 News Tracker::see(Instant now, const ClusterView& view, const std::vector<ClusterEvent>& history, bool reconnected) {
   now_ = now;
   burst_.origin = origin_of(view);
+  job_ = view.job ? view.job->title : "";
+  job_seen_ = now;
   const auto speaker = speaker_of(view.state);
   speaks_ = speaker.value_or(view.self) == view.self;
   if (std::ranges::contains(view.state.joined(), view.self)) {
@@ -82,6 +94,7 @@ News Tracker::miss(Instant now, WallTime wall, const Origin& origin) {
   now_ = now;
   burst_.origin = origin;
   burst_.call.reset();
+  if (now - job_seen_ > PlannedJob::lease) job_.clear();
   compare_health(wall, Health::unknown,
                  {{Code::duetd_not_running, Severity::unknown, "", origin.node,
                    "duetd does not answer on " + origin.node, "systemctl status duetd"}});
@@ -117,7 +130,8 @@ void Tracker::take(const ClusterEvent& event, const ClusterView& view, const std
     // A node that is fenced for a resource failure may be powered off before it can report that failure.
     const ClusterEvent* cause = find_event(history, event.cause);
     const bool failure = cause != nullptr && cause->kind == EventKind::resource && cause->node == event.node;
-    if (auto repeated = failure ? notification_of(*cause, view) : std::nullopt) each_.push_back(std::move(*repeated));
+    if (auto repeated = failure ? notification_of(*cause, view) : std::nullopt)
+      each_.push_back(during_job(std::move(*repeated), job_));
   }
   if (auto move = cli::move_in(event)) {
     // A node that was off also learns of earlier moves, whose starts are not in this burst.
@@ -149,19 +163,63 @@ void Tracker::compare_attributes(const ClusterView& view) {
   }
 }
 
+bool Tracker::has_new_state(Health health) {
+  const bool unknown = health == Health::unknown;
+  if (to_string(health) == progress_.health) {
+    health_differs_since_.reset();
+    return false;
+  }
+  if (std::exchange(differs_as_unknown_, unknown) != unknown || !health_differs_since_) health_differs_since_ = now_;
+  return now_ - *health_differs_since_ >= (unknown ? unknown_hold : health_hold);
+}
+
+bool Tracker::has_new_reason(Health health, const std::vector<Finding>& reasons) {
+  const std::map<std::string, Instant> were_new = std::exchange(new_since_, {});
+  const std::map<std::string, Instant> were_gone = std::exchange(gone_since_, {});
+  for (const std::string& key : progress_.reasons)
+    gone_since_[key] = were_gone.contains(key) ? were_gone.at(key) : now_;
+  bool is_due = false;
+  awaits_reason_ = false;
+  for (const Finding& reason : reasons) {
+    const std::string key = key_of_reason(reason);
+    gone_since_.erase(key);
+    if (progress_.reasons.contains(key)) continue;
+    const Instant since = new_since_[key] = were_new.contains(key) ? were_new.at(key) : now_;
+    const Duration hold = is_passing_step(reason) ? step_hold : health == Health::unknown ? unknown_hold : health_hold;
+    is_due = is_due || now_ - since >= hold;
+    awaits_reason_ = awaits_reason_ || hold == health_hold;
+  }
+  for (const auto& [key, since] : gone_since_) {
+    if (now_ - since >= reason_memory) progress_.reasons.erase(key);
+  }
+  return is_due;
+}
+
 void Tracker::compare_health(WallTime wall, Health health, const std::vector<Finding>& reasons) {
   const std::string state{to_string(health)};
   const bool unknown = health == Health::unknown;
-  if (progress_.health.empty()) progress_.health = state;
-  if (state == progress_.health) return health_differs_since_.reset();
-  if (std::exchange(differs_as_unknown_, unknown) != unknown || !health_differs_since_) health_differs_since_ = now_;
-  if (now_ - *health_differs_since_ < (unknown ? unknown_hold : health_hold)) return;
+  if (progress_.health.empty()) {
+    progress_.health = state;
+    for (const Finding& reason : reasons) progress_.reasons.insert(key_of_reason(reason));
+  }
+  // The report of a new state has the new reasons too.
+  const bool is_reason_due = has_new_reason(health, reasons) && state == progress_.health;
+  if (!has_new_state(health) && !is_reason_due) return;
   health_differs_since_.reset();
+  awaits_reason_ = false;
+  std::vector<HealthReason> told;
+  bool is_local = false;
+  for (const Finding& reason : reasons) {
+    told.push_back({reason, progress_.reasons.insert(key_of_reason(reason)).second});
+    is_local = is_local || (told.back().is_new && is_known_to_one_node(reason));
+  }
+  if (health == Health::ok) progress_.reasons.clear();
   const std::string previous = std::exchange(progress_.health, state);
-  const Notification made = health_notification(burst_.origin, wall.unix_ms, previous, health, reasons);
-  // Only this node knows that it has no view of the cluster.
-  const bool own_state = unknown ? !progress_.handed_over : progress_.sent_unknown;
-  progress_.sent_unknown = unknown && own_state;
+  const Notification made = health_notification(burst_.origin, wall.unix_ms, previous, health, std::move(told));
+  // Only this node knows that it has no view of the cluster, and some of its faults.
+  const bool is_own = unknown ? !progress_.handed_over : is_local;
+  const bool own_state = is_own || (!unknown && progress_.sent_unknown && !is_reason_due);
+  progress_.sent_unknown = is_own || (is_reason_due && progress_.sent_unknown);
   if (own_state) burst_is_own_ = true;
   add(made, own_state || (speaks_ && !unknown));
 }
@@ -184,7 +242,8 @@ void Tracker::describe_incidents(const ClusterView& view, const std::vector<Clus
 }
 
 /// Both nodes collect every burst, because either may be the one that is left to send it.
-void Tracker::add(const Notification& notification, bool send) {
+void Tracker::add(const Notification& made, bool send) {
+  const Notification notification = during_job(made, job_);
   if (send) each_.push_back(notification);
   if (burst_.items.empty()) burst_began_ = now_;
   if (burst_.items.size() < limits::events || notification.kind != AlertKind::resource)
@@ -193,7 +252,7 @@ void Tracker::add(const Notification& notification, bool send) {
 
 News Tracker::finish(bool at_rest) {
   News news{std::exchange(each_, {})};
-  const bool over = at_rest && !health_differs_since_ && now_ - last_event_ >= burst_quiet;
+  const bool over = at_rest && !health_differs_since_ && !awaits_reason_ && now_ - last_event_ >= burst_quiet;
   if (burst_.items.empty() || (!over && now_ - burst_began_ < burst_max)) return news;
   Burst burst = std::exchange(burst_, {});
   const bool fenced = std::ranges::contains(burst.items, AlertKind::fencing, &Notification::kind);

@@ -43,6 +43,7 @@ Payload alertmanager_alerts(const Notification& notification, const Origin& orig
   const Attributes& variables = notification.variables;
   if (variables.contains("node")) labels["node"] = variables.at("node");
   if (variables.contains("rsc")) labels["resource"] = variables.at("rsc");
+  if (variables.contains(planned_job_key)) labels[planned_job_key] = variables.at(planned_job_key);
   const Payload annotations{{"summary", notification.text},
                             {"description", notification.details},
                             {"time", cli::iso_time_ms(notification.unix_ms)}};

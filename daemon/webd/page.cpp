@@ -98,13 +98,18 @@ Html nodes_section(const Snapshot& snapshot) {
   return section;
 }
 
+/// It is meant to run, but it is unmanaged or in maintenance.
+bool is_left_to_people(const ItemStatus& item) {
+  return !item.managed && !item.disabled;
+}
+
 Html figures(const Snapshot& snapshot) {
   const StatusModel& model = snapshot.model;
   std::size_t wanted = 0;
   std::size_t running = 0;
   for (const GroupStatus& group : model.resources) {
     for (const ItemStatus& item : group.items) {
-      if (cli::is_device(item) || !(item.should_run || item.active())) continue;
+      if (cli::is_device(item) || !(item.should_run || item.active() || is_left_to_people(item))) continue;
       ++wanted;
       if (item.active()) ++running;
     }
@@ -136,7 +141,14 @@ Html health_section(const Snapshot& snapshot) {
   if (model.job) reasons += Html{R"(<li class="ok"><span>Planned job: {}</span></li>)", model.job->title};
   std::string meaning = "Everything that should run is running, and failover is ready.";
   if (model.disabled > 0) meaning = "Everything that is enabled is running, but something is disabled.";
-  if (model.health == Health::warning) meaning = "No resource is down, but the cluster needs attention.";
+  const auto has_unattended = [](const GroupStatus& group) {
+    return std::ranges::any_of(group.items, is_left_to_people);
+  };
+  if (model.health == Health::warning) {
+    meaning = std::ranges::any_of(model.resources, has_unattended)
+                  ? "What is unmanaged or in maintenance is not recovered, and may be down unnoticed."
+                  : "No service is down, but the cluster needs attention.";
+  }
   if (model.health == Health::down) meaning = "Something is not running as it should.";
   if (model.health == Health::unknown) meaning = "This node cannot tell what is running.";
   if (const auto call = call_among(model.reasons)) meaning = "Action is needed: " + headline_of(*call);

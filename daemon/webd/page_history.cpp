@@ -30,7 +30,7 @@ struct Axis {
   [[nodiscard]] Html bar(std::string_view phase, std::int64_t from, std::int64_t to) const {
     from = std::max(from, began);
     return Html{R"(<rect class="{}" x="{}" width="{}" height="100%"/>)", phase, percent(from - began),
-                percent(to - from)};
+                percent(std::min(to, ended) - from)};
   }
 };
 
@@ -123,11 +123,19 @@ Html time_element(std::int64_t unix_ms) {
 Html incidents_section(const Snapshot& snapshot) {
   const cli::Incident* failover = cli::last_failover(snapshot.incidents);
   Html list;
+  std::size_t older = 0;
   for (std::size_t age = 0; age < snapshot.incidents.size(); ++age) {
     // A crash loop must not hide the last failover, or a service that is still down.
     const cli::Incident& incident = snapshot.incidents[age];
-    if (age < incidents_shown || &incident == failover || incident.has(OutageRecord::State::down))
+    if (age < incidents_shown || &incident == failover || incident.has(OutageRecord::State::down)) {
       list += timeline(snapshot, age);
+    } else {
+      ++older;
+    }
+  }
+  if (older > 0) {
+    list += Html{R"(<p class="failover" id="older">{} older {}: <code>duet events --incidents</code></p>)", older,
+                 older == 1 ? "incident" : "incidents"};
   }
   if (list.empty()) list = Html{R"(<p class="empty">{} has recorded no incident.</p>)", snapshot.model.from};
   return Html{R"(<section class="card" id="incidents"><h2>Incidents</h2>{}</section>)", list};

@@ -89,7 +89,11 @@ gets no proxy. The request is a POST with a JSON body:
 	For the first three kinds: the event, as *duet events* gives it.
 
 *health*
-	*state*, *previous* and *reasons*
+	*state*, *previous*, which is the same for a new reason, and the first ten *reasons*. Each has *text*, *next*,
+	*code*, and *new* if no earlier notification had it.
+
+*planned\_job*
+	Only during a planned job: its title, such as "reboot of server4".
 
 *attribute*
 	*name* and *value*
@@ -149,7 +153,10 @@ fencing
 	A fencing succeeds, fails for a new reason, or is confirmed manually. Sent by: The node that fences.
 
 health
-	The health has been different for 3 s. A new reason for the same health is not sent. Sent by: The coordinator (DC).
+	The health has been different for 3 s, or has had a new reason for 3 s: "health is still WARNING; new: ...". A step
+	of an ordinary start, join or leave must last 60 s. A reason that has ended is new again only after 60 s, or after
+	the health was OK; its end alone is not sent. Sent by: The coordinator (DC). A node itself sends a reason that only
+	it knows, such as a stall of its corosync, and the next change of the health.
 
 health
 	It has been UNKNOWN for 15 s, for example because *duetd* is down; and the end of that. Sent by: The node
@@ -160,6 +167,10 @@ attribute
 
 summary
 	See below. Sent by: The coordinator, or the node that fences.
+
+During a planned job, such as *duet node reboot*, a roll-out or a crash test, the text of each notification says so:
+"server4 is offline: no failover; during the planned reboot of server4". The job need not be the cause. Alertmanager
+gets the label *planned\_job*, by which you can route or silence these alerts.
 
 If a service waits for a fencing that has failed, the notifications of that fencing and of the health, and their
 summary, say which service waits, why, what to make sure of, and the command.
@@ -211,6 +222,9 @@ Duet adds these variables:
 
 *DUET\_alert\_details*
 	The events of a summary, or the reasons of the health with the commands that help; one per line.
+
+*DUET\_alert\_planned\_job*
+	The title of the planned job, if one is in progress.
 
 *PATH* has a *crm\_attribute* that only answers the query for *cluster-name*, which the sample agents make. */usr*,
 */etc* and home directories are read-only. Processes that an agent leaves behind may be ended after two minutes.

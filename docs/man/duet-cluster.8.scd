@@ -34,7 +34,7 @@ examples, add *--help* to a command.
 	Move the services, reboot the node and wait for Health OK; with *--all*, both nodes in turn. It needs Health OK, and
 	respects the blocking locks of logind. The node rejoins once, even if the cluster does not start at boot there.
 	*--force* accepts that a service with no
-	other node stops meanwhile. The job goes on without this command, and ends at the first doubt. See
+	other node stops meanwhile. The job goes on without this command, and ends at the first problem. See
 	/usr/share/doc/duet/guides/maintenance.md.
 
 *duet node attribute* [_NODE_] [--name _N_] | _NODE_ name=value...
@@ -47,11 +47,15 @@ examples, add *--help* to a command.
 
 duet-admind runs these commands on all nodes that they affect. Files are changed on both nodes or on neither.
 
-*duet init* _NAME_ _PEER_ [--token=_CODE_] [--fence-map=_MAP_ [--fence-host=_ADDRESS_]] [--vip=_ADDRESS_/_LENGTH_ [--nic=_INTERFACE_]] [--service=_UNIT_ [--check-url=_URL_] [--on-both]] [--stateless] [--group=_G_] [--no-start]
+*duet init* _NAME_ _PEER_ [--token=_CODE_] [--fence-map=_MAP_ [--fence-host=_ADDRESS_]] [--vip=_ADDRESS_/_LENGTH_ [--nic=_INTERFACE_]] [--service=_UNIT_ [--check-url=_URL_] [--on-both]] [--stateless] [--group=_G_] [--no-start] [--no-proof]
 	Create a cluster from this node and a peer, optionally with a service. It pairs the nodes, sets up and starts the
 	cluster, and prints the equivalent commands. With *--fence-map* it installs the fence key on both nodes and creates
 	the fence device. It puts the address and the unit in one group; with *--on-both*, the unit runs on both nodes
 	instead. If a step fails, the completed steps are kept, and repeating the command resumes at the failed step.
+
+	The map is checked before the first step: it must give each node a machine of its own. If this node has the fence
+	key already, the host is asked for these machines too. *--no-proof* skips the tests of the device. With *-v*, the
+	progress of each node is shown.
 
 	*--stateless* sets *requires=nothing* on the group of *--vip*. The service then needs no fence device, starts on
 	a node that boots alone, and moves without fencing. Both nodes may run it during a network split.

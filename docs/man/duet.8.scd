@@ -56,20 +56,22 @@ _/usr/share/doc/duet/README.md_.
 ## HELP
 
 *duet help* [_TOPIC_ | _COMMAND_...]
-	Show help for a command or for one of the topics tutorial, exit-codes, status-words, scores, fencing, two-node,
-	formats, alerts and pcs-differences. *--json* lists every command with its aliases and output formats.
+	Show help for a command or for one of the topics tutorial, troubleshooting, maintenance, rollouts, stateless,
+	keepalived, fencing, monitoring, alerts, options, exit-codes, status-words, scores, two-node, formats and
+	pcs-differences. *--json* lists every command with its aliases and output formats.
 
 *duet version*
 	Show the version.
 
 *duet completion* bash|zsh
 	Print the shell completion script. The package already installs it, and duet-pcs does so for *pcs*. It completes
-	commands, options, ids, nodes, agents, their parameters and operations, meta attributes, properties and help topics.
+	commands, options, ids, nodes, commits, the files of roll-outs, agents, their parameters and operations, meta attributes, properties and help topics.
 	bash needs the package bash-completion.
 
 # OPTIONS
 
-A command refuses an option that it cannot honour; its *--help* lists those that it takes. All take *--yes* and *--force*.
+A command refuses an option that it cannot honour; its *--help* lists those that make a difference to it. All take
+*--yes*, *--force* and the other global options of *duet help options*.
 
 *--wait*[=_N_]
 	Wait until the change has taken effect, at most _N_ (30, 30s, 2min; default 60 minutes), and show each step. If the
@@ -86,7 +88,7 @@ A command refuses an option that it cannot honour; its *--help* lists those that
 
 *--safe* [*--no-strict*]
 	Without this option, duet refuses a command that would leave down a service that it does not ask to stop. With it,
-	duet also refuses any doubt, and a stop, move or demotion of resources that were not named. With *--no-strict*,
+	duet also refuses a risk that is only a warning otherwise, and a stop, move or demotion of resources that were not named. With *--no-strict*,
 	moving them is allowed. A repair is never refused. See /usr/share/doc/duet/reference/changes.md.
 
 *--output-format*=*text*|*json*|*cmd*|*xml*|*classic*
@@ -390,8 +392,8 @@ reached 64 KiB, old secrets are dropped, but never one of the present configurat
 |  *130*
 :< interrupted; the change continues
 
-*status --check* exits with 0 (OK), 1 (WARNING), 2 (CRITICAL) or 3 (UNKNOWN). *why* exits with 1 if there is nothing to
-explain.
+*status --check* exits with 0 (OK), 1 (WARNING), 2 (CRITICAL) or 3 (UNKNOWN). *why* exits with 1 only if there is nothing to
+explain: the health is OK, the resource belongs on the named node, or no move is on record.
 
 # EXAMPLES
 

@@ -58,6 +58,12 @@ void add_machines(std::vector<HostMapEntry>& map, const ClusterConfig& config, c
   }
 }
 
+bool is_floating_address(Shell& shell, const std::string& address) {
+  const auto view = shell.view();
+  const auto ip = net::parse_address(address);
+  return ip && view && std::ranges::contains((*view)->effective.primitives, ip, doctor::floating_address);
+}
+
 Outcome<std::string> host_domains(Shell& shell, const std::vector<HostMapEntry>& map) {
   if (map.empty()) return std::string{};
   const auto described = DUET_TRY(shell.setup(DescribeNodes{}));
@@ -68,15 +74,13 @@ Outcome<std::string> host_domains(Shell& shell, const std::vector<HostMapEntry>&
                     .what = formatted("the map names {}, which is not a node of this cluster", cited(entry.node)),
                     .fix = "--fence-map=\"NODE:VM;NODE2:VM2\", with the names that 'duet status' shows"});
   }
-  const auto view = shell.view();
   std::vector<std::string> entries;
   for (const NodeOutcome& node : described.nodes) {
     if (!node.facts) return failure(node.error ? to_failure(*node.error) : Failure{.what = node.node + " is silent"});
     for (const AddressFact& fact : node.facts->addresses) {
       const std::string address = fact.address.substr(0, fact.address.find('/'));
       // A right of a floating address would pass to whoever has it next.
-      const auto ip = net::parse_address(address);
-      if (ip && view && std::ranges::contains((*view)->effective.primitives, ip, doctor::floating_address)) continue;
+      if (is_floating_address(shell, address)) continue;
       for (const auto& domain : domains_for(map, node.node)) entries.push_back(formatted("{}:{}", address, domain));
     }
   }

@@ -15,6 +15,9 @@ namespace duet::cli {
 /// Adds the machines that the device's host map or host list names, if it can reach duet-virtd.
 void add_machines(std::vector<HostMapEntry>& map, const ClusterConfig& config, const FenceDevice& device);
 
+/// Whether a resource has this address, so that its node does not keep it.
+[[nodiscard]] bool is_floating_address(Shell& shell, const std::string& address);
+
 /// The value for `duet-virtd setup --domains`, with the addresses that the nodes have now. Errors: a node cannot be
 /// asked, or the map names a machine that is no node.
 [[nodiscard]] Outcome<std::string> host_domains(Shell& shell, const std::vector<HostMapEntry>& map);

@@ -115,7 +115,7 @@ Outcome<Exit> node_add(Shell& shell, const Invocation& call) {
   DUET_TRY(pair_hosts(shell, call));
   if (call.has("dry-run")) {
     return only_shown(shell,
-                      formatted("Authorize {0}, send it corosync.conf, the keys, the secrets and the covered files\n"
+                      formatted("Authorize {0}, send it corosync.conf, the keys, the secrets and the services' files\n"
                                 "Stop its packaged corosync ring, and stop and disable the resources' units there\n{1}",
                                 name, call.has("start") ? "Start the cluster there\n" : ""));
   }

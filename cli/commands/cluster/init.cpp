@@ -3,11 +3,13 @@
 // equivalent commands. So it can be repeated, to resume after a failure or to extend the cluster.
 
 #include <algorithm>
+#include <array>
 
 #include "cli/change/waiting/services.hpp"
 #include "cli/change/waiting/wait.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/init_files.hpp"
+#include "cli/commands/cluster/init_map.hpp"
 #include "cli/commands/cluster/init_on_both.hpp"
 #include "cli/commands/cluster/init_plan.hpp"
 #include "cli/commands/handlers.hpp"
@@ -19,6 +21,7 @@
 #include "core/admin/admin.hpp"
 #include "core/base/format.hpp"
 #include "core/base/ip_address.hpp"
+#include "core/base/text.hpp"
 #include "core/model/config/fence_cover.hpp"
 #include "core/model/config/stateless.hpp"
 #include "core/model/options/options.hpp"
@@ -54,8 +57,11 @@ Outcome<void> check_init_options(Shell& shell, const Invocation& call) {
   }
   if (call.has("wait") && call.has("no-start")) return usage_failure("'--wait' cannot be combined with '--no-start'");
   if (call.has("stateless") && !has_resource) return usage_failure("'--stateless' needs '--vip' or '--service'");
-  for (const auto& [option, needed] :
-       {std::pair{"nic", "vip"}, {"check-url", "service"}, {"on-both", "service"}, {"fence-host", "fence-map"}}) {
+  for (const auto& [option, needed] : {std::pair{"nic", "vip"},
+                                       {"check-url", "service"},
+                                       {"on-both", "service"},
+                                       {"fence-host", "fence-map"},
+                                       {"no-proof", "fence-map"}}) {
     if (call.has(option) && !call.has(needed)) return usage_failure(formatted("'--{}' needs '--{}'", option, needed));
   }
   if (const auto host = call.value("fence-host"); host && !net::parse_address(*host)) {
@@ -97,21 +103,36 @@ Outcome<ClusterView> formed_cluster(Shell& shell, const Invocation& call) {
   return ClusterView{};  // `cluster setup` then replaces the cluster
 }
 
-void add_fencing(std::vector<Words>& steps, const Invocation& call, const ClusterConfig& config) {
+/// The device of --fence-map, unless the cluster has it.
+std::optional<FenceDevice> missing_device(const Invocation& call, const ClusterConfig& config) {
   const auto map = call.value("fence-map");
-  if (!map) return;
+  if (!map) return std::nullopt;
   const auto host = call.value("fence-host");
-  const std::string agent = host ? "fence_virt" : "fence_xvm";
-  Attributes asked{{"pcmk_host_map", *map}};
-  if (host) asked["ipaddr"] = *host;
+  FenceDevice asked{"vmfence", host ? "fence_virt" : "fence_xvm", {{"pcmk_host_map", *map}}, {}, {}};
+  if (host) asked.parameters["ipaddr"] = *host;
   const auto is_asked = [&](const FenceDevice& known) {
-    return known.agent == agent && std::ranges::includes(known.parameters, asked);
+    return known.agent == asked.agent && std::ranges::includes(known.parameters, asked.parameters);
   };
-  if (std::ranges::any_of(config.devices, is_asked)) return;
-  if (config.device("vmfence") == nullptr) steps.push_back({"stonith", "key", "distribute"});
-  Words device{"stonith", "create", "vmfence", agent};
-  for (const auto& [name, value] : asked) device.push_back(formatted("{}={}", name, value));
+  return std::ranges::any_of(config.devices, is_asked) ? std::nullopt : std::optional{asked};
+}
+
+Outcome<void> check_new_device(Shell& shell, const Invocation& call, const ClusterView& formed) {
+  const auto device = missing_device(call, formed.effective);
+  if (!device) return {};
+  const bool is_formed = !formed.effective.nodes.empty();
+  const std::array nodes{is_formed ? formed.node_name : own_node_name(shell, call), call.args[1]};
+  DUET_TRY(check_fence_map(shell, call, *device, nodes));
+  return is_formed ? Outcome<void>{} : try_fence_map(shell, call, *device, nodes);
+}
+
+void add_fencing(std::vector<Words>& steps, const Invocation& call, const ClusterConfig& config) {
+  const auto asked = missing_device(call, config);
+  if (!asked) return;
+  if (config.device(asked->id) == nullptr) steps.push_back({"stonith", "key", "distribute"});
+  Words device{"stonith", "create", asked->id, asked->agent};
+  for (const auto& [name, value] : asked->parameters) device.push_back(formatted("{}={}", name, value));
   device.insert(device.end(), {"notice=yes", "op", "monitor", "interval=30s"});
+  if (call.has("no-proof")) device.emplace_back("--no-proof");
   steps.push_back(std::move(device));
 }
 
@@ -157,11 +178,25 @@ std::unexpected<Failure> resumable(Failure why) {
   return failure(std::move(why));
 }
 
+/// Leaves out what the nodes say of their progress, unless the step fails.
+Outcome<Exit> run_tersely(Shell& shell, const Invocation& step) {
+  Outcome<Exit> done = Exit::ok;
+  const std::string said = shell.record([&] { done = step.command->run(shell, step); });
+  for (const std::string_view line : split(said, '\n')) {
+    if (!done || line.starts_with("Warning:") || line.starts_with("  Fix:")) shell.note(formatted("{}\n", line));
+  }
+  return done;
+}
+
 Outcome<Exit> run_forming(Shell& shell, const Invocation& call, const std::vector<Words>& steps) {
   for (const Words& words : steps) {
-    shell.note(command_line(words));
     const auto step = DUET_TRY(parse_step(call, words));
-    auto done = step.command->run(shell, step);
+    // The pairing may ask for a password, and its line has the code.
+    const bool is_pairing = step.words == "cluster auth";
+    if (!is_pairing) shell.note(command_line(words));
+    auto done = is_pairing || shell.verbose ? step.command->run(shell, step) : run_tersely(shell, step);
+    if (done && !shell.verbose && step.words == "cluster setup")
+      print_progress(shell, {"", "Cluster has been successfully set up."});
     shell.forget_view();
     if (!done && &words != &steps.front()) return resumable(done.error());
     if (!done || *done != Exit::ok) return done;
@@ -244,6 +279,7 @@ Outcome<Exit> init(Shell& shell, const Invocation& call) {
   DUET_TRY(check_init_options(shell, call));
   const auto limit = DUET_TRY(wait_limit(call));
   const auto formed = DUET_TRY(formed_cluster(shell, call));
+  DUET_TRY(check_new_device(shell, call, formed));
   const auto forming = forming_steps(shell, call, formed.effective);
   auto plan = plan_init(call, formed);
   if (!plan) return std::unexpected(plan.error());
@@ -267,7 +303,7 @@ Outcome<Exit> init(Shell& shell, const Invocation& call) {
   for (const std::string& note : plan->notes) shell.note(note + "\n");
   if (lacks_fence_device(shell)) {
     shell.warn("without a fence device only stateless services start",
-               "for virtual machines, run init again with --fence-map; see: duet help fencing");
+               "add the device that suits your machines: duet help fencing");
     return Exit::ok;
   }
   if (!call.has("wait")) return Exit::ok;

@@ -3,11 +3,13 @@
 
 #include <algorithm>
 
+#include "cli/change/change.hpp"
 #include "cli/change/guard/examination.hpp"
 #include "cli/change/guard/guard.hpp"
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/planned_job.hpp"
 #include "cli/commands/handlers.hpp"
+#include "cli/render/preview.hpp"
 #include "cli/words/lookup.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/duration_text.hpp"
@@ -109,6 +111,19 @@ Outcome<RebootOrder> plan_reboots(const ClusterView& view, const Invocation& cal
                       .time_left = *time}};
 }
 
+/// The guard judges each leave as it would a standby, from the present state. Returns the preview of those.
+Outcome<std::string> approve_leaves(Shell& shell, const Invocation& call, const RebootOrder& planned) {
+  std::vector<std::string> nodes{planned.target};
+  if (planned.job.both) nodes.push_back(planned.runner);
+  std::string preview;
+  for (const std::string& node : nodes) {
+    const auto approval = DUET_TRY(approve_exit(shell, call, {ClusterVerb::stop, {node}, false}));
+    if (approval && !approval->outlook.steps.empty())
+      preview += preview_text(approval->before, approval->outlook, "would");
+  }
+  return preview;
+}
+
 }  // namespace
 
 Outcome<Exit> node_reboot(Shell& shell, const Invocation& call) {
@@ -131,8 +146,9 @@ Outcome<Exit> node_reboot(Shell& shell, const Invocation& call) {
     DUET_TRY(ask_reboot(shell, planned.runner, RebootVerb::check, planned.job));
   }
   DUET_TRY(judge(shell, call, as_flaw(Check::outage, checked)));
+  const auto preview = DUET_TRY(approve_leaves(shell, call, planned));
   const std::string sequence = planned.target + (planned.job.both ? ", then " + planned.runner : "");
-  if (call.has("dry-run")) return only_shown(shell, "Would reboot " + sequence + ".");
+  if (call.has("dry-run")) return only_shown(shell, formatted("{}Would reboot {}.", preview, sequence));
   const auto begun = DUET_TRY(ask_reboot(shell, planned.runner, RebootVerb::begin, planned.job));
   planned.job.id = begun.id;
   shell.note(

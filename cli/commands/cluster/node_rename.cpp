@@ -8,6 +8,7 @@
 #include "cli/commands/cluster/administer.hpp"
 #include "cli/commands/cluster/corosync_change.hpp"
 #include "cli/commands/cluster/planned_job.hpp"
+#include "cli/commands/configuration/show.hpp"
 #include "cli/commands/fencing/sbd.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/formats/config_text.hpp"
@@ -145,7 +146,7 @@ class NodeRename {
   [[nodiscard]] std::string changes_text() const {
     std::string text = formatted("Rename {} to {}\n", call_.args[0], call_.args[1]);
     if (!new_conf_.empty()) text += changed_lines(conf_.text, new_conf_);
-    return text + difference_text(command_difference(view_.effective, after_));
+    return text + shown_difference(shell_, view_.effective, after_);
   }
 
   Outcome<void> prove_fencing(const ClusterConfig& config) {

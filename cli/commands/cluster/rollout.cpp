@@ -188,7 +188,7 @@ Outcome<SetupResult> order_under_guard(Shell& shell, const Invocation& call, Rol
   if (stop && stop->code != Exit::dangerous) return failure(*stop);
   if (!stop && result->doubt.empty()) return result;
   const Objection doubt{Check::readiness, result->doubt.empty() ? Weight::doubt : Weight::outage,
-                        stop.value_or(Failure{.what = "a doubt about the new content", .why = result->doubt})};
+                        stop.value_or(Failure{.what = "the new content may not work", .why = result->doubt})};
   DUET_TRY(judge(shell, call, {doubt}));
   if (stop && !call.has("dry-run")) return failure(*stop);
   return result;
@@ -244,7 +244,7 @@ bool is_worth_repeating(Shell& shell, const Failure& ended, const std::vector<Bo
 void warn_of_unchecked(Shell& shell, const ClusterConfig& config, const std::vector<ObjectId>& serving) {
   for (const Primitive& one : config.primitives) {
     if (!std::ranges::contains(serving, one.id) || !one.agent.may_be_unit() || has_check(one.meta)) continue;
-    shell.warn(one.id + " has no check: the trial shows only that it reloads and stays active, not what it answers",
+    shell.warn(one.id + " has no check, so a roll-out notices if it stops, but not if its answers are wrong",
                formatted("duet resource meta {} check-url=URL", one.id));
   }
 }
@@ -294,7 +294,6 @@ class RolloutCommand {
       auto files = DUET_TRY(read_drafts(targets, arguments_));
       DUET_TRY(judge(shell_, call_, call_.has("back") ? Objections{} : empty_drafts(files, arguments_)));
       files_ = std::move(files);
-      warn_of_unchecked(shell_, now.effective, serving);
     }
     auto result = order_under_guard(shell_, call_,
                                     {.name = files_.front().name,
@@ -304,6 +303,7 @@ class RolloutCommand {
                                      .dry_run = call_.has("dry-run"),
                                      .more = {files_.begin() + 1, files_.end()},
                                      .serving = serving});
+    if (result) warn_of_unchecked(shell_, now.effective, serving);
     if (result && others.empty() && !call_.has("dry-run")) await_lag();
     return result;
   }

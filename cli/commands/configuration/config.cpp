@@ -41,7 +41,7 @@ const HistoryItem* commit_before(const HistoryReply& history, const HistoryItem&
 
 Outcome<Exit> print(Shell& shell, const ClusterConfig& before, const ClusterConfig& after) {
   const CommandDifference difference = command_difference(before, after);
-  shell.out(shell.format == Format::json ? difference_json(difference) : difference_text(difference));
+  shell.out(shell.format == Format::json ? difference_json(difference) : shown_difference(shell, before, after));
   return difference.removed.empty() && difference.added.empty() ? Exit::ok : Exit::failed;
 }
 
@@ -157,7 +157,7 @@ Outcome<Exit> show_commit(Shell& shell, const Invocation& call) {
   shell.out(formatted("Commit {} (epoch {})\nTime:    {}\nBy:      {}\nCommand: {}\nHash:    {}\n",
                       commit.position.index, commit.position.epoch, iso_time(commit.unix_ms),
                       escape_line(commit.author, 80), escape_line(commit.command, 400), commit.hash));
-  if (before != nullptr) shell.out("\n" + difference_text(difference));
+  if (before != nullptr) shell.out("\n" + shown_difference(shell, before->config, commit.config));
   return Exit::ok;
 }
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "cli/agents/operations.hpp"
 #include "cli/commands/configuration/known_config.hpp"
 #include "cli/formats/command_lines.hpp"
 #include "cli/formats/config_text.hpp"
@@ -39,6 +40,13 @@ ClusterConfig without_content(const ClusterConfig& config) {
 
 void print_commands(Shell& shell, const ClusterConfig& config) {
   for (const auto& line : config_commands(config, {})) shell.out(command_text(line));
+}
+
+std::string shown_difference(Shell& shell, const ClusterConfig& before, const ClusterConfig& after) {
+  const auto own = [&](const AgentRef& agent) { return own_operations(shell.agents(), agent); };
+  const std::string text = difference_text(command_difference(before, after, own));
+  // The short commands are the same if only the order of operations differs.
+  return text.empty() ? difference_text(command_difference(before, after)) : text;
 }
 
 Outcome<Exit> show_config(Shell& shell, const Invocation& /*call*/, const std::vector<std::string>& ids, bool devices) {

@@ -29,4 +29,7 @@ void keep_only(StatusModel& model, const std::vector<std::string>& ids, const st
 /// corosync, duetd, duet-execd, duet-admind: what this node knows about them.
 [[nodiscard]] std::vector<DaemonLine> daemon_lines(Shell& shell, const StatusModel& model);
 
+/// The difference in the short commands of an export: what `diff` and `show` print, and the plan of `apply`.
+[[nodiscard]] std::string shown_difference(Shell& shell, const ClusterConfig& before, const ClusterConfig& after);
+
 }  // namespace duet::cli

@@ -14,6 +14,7 @@
 #include "cli/change/declared/others_work.hpp"
 #include "cli/commands/configuration/declared_file.hpp"
 #include "cli/commands/configuration/pushed.hpp"
+#include "cli/commands/configuration/show.hpp"
 #include "cli/commands/handlers.hpp"
 #include "cli/formats/cib/cib_xml.hpp"
 #include "cli/formats/command_lines.hpp"
@@ -86,7 +87,7 @@ Outcome<Exit> change_to(Shell& shell, const Invocation& call, ClusterConfig aske
 
   const CommandDifference plan = command_difference(now, asked);
   const bool dry_run = call.has("dry-run");
-  const std::string text = difference_text(plan);
+  const std::string text = shown_difference(shell, now, asked);
   if (dry_run && shell.format != Format::json) {
     shell.out(text);
   } else {

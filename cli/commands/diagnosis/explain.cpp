@@ -21,6 +21,12 @@ namespace {
 Outcome<Exit> print(Shell& shell, const Explanation& explanation) {
   const bool json = shell.format == Format::json;
   shell.out(json ? explanation_json(explanation.text, explanation.as_wanted) : explanation.text);
+  return Exit::ok;
+}
+
+/// For a question that supposes a fault: why the health is not OK, or why a resource is kept off a node.
+Outcome<Exit> print_fault(Shell& shell, const Explanation& explanation) {
+  DUET_TRY(print(shell, explanation));
   return explanation.as_wanted ? Exit::failed : Exit::ok;
 }
 
@@ -45,10 +51,10 @@ Outcome<Exit> why(Shell& shell, const Invocation& call) {
   auto view = DUET_TRY(shell.view());
   const ClusterConfig& config = view->effective;
   const Plan plan = plan_of(*view);
-  if (call.args.empty()) return print(shell, why_health_text(status_model(*view, plan)));
+  if (call.args.empty()) return print_fault(shell, why_health_text(status_model(*view, plan)));
   const std::string& subject = call.args[0];
   if (subject == "health" && config.primitive(subject) == nullptr && config.node(subject) == nullptr) {
-    return print(shell, why_health_text(status_model(*view, plan)));
+    return print_fault(shell, why_health_text(status_model(*view, plan)));
   }
   if (const Node* node = config.node(subject); node != nullptr && call.args.size() == 1) {
     Explanation told = why_node(*view, node->id);
@@ -59,7 +65,7 @@ Outcome<Exit> why(Shell& shell, const Invocation& call) {
   DUET_TRY(need(config, subject, Wanted::resource));
   if (call.args.size() == 1) return print(shell, why_resource(*view, plan, subject));
   auto node = DUET_TRY(find_node(config, call.args[1]));
-  return print(shell, why_not_on(*view, plan, subject, node));
+  return print_fault(shell, why_not_on(*view, plan, subject, node));
 }
 
 Outcome<Exit> why_not(Shell& shell, const Invocation& call) {

@@ -3,11 +3,13 @@
 #include "cli/commands/drills/drill_checks.hpp"
 
 #include <algorithm>
+#include <functional>
 
 #include "cli/commands/diagnosis/outlook.hpp"
 #include "core/base/format.hpp"
 #include "core/health/status_model.hpp"
 #include "core/model/config/fence_cover.hpp"
+#include "core/model/reports/finding_traits.hpp"
 #include "core/policy/forecast.hpp"
 
 namespace duet::cli {
@@ -24,11 +26,12 @@ bool can_fence(const ClusterView& view, const Node& target) {
 }
 
 Outcome<void> check_health(const ClusterView& view) {
-  const StatusModel status = status_model(view, plan_of(view));
-  if (status.health == Health::ok) return {};
+  StatusModel status = status_model(view, plan_of(view));
+  std::erase_if(status.reasons, std::not_fn(hinders_planned_work));
+  if (status.reasons.empty()) return {};
   Failure unwell{.code = Exit::dangerous, .what = "cannot run a crash test while the cluster is unhealthy"};
   for (const Finding& reason : status.reasons) unwell.detail.push_back("  " + reason.text);
-  unwell.fix = status.reasons.empty() ? "duet status" : status.reasons.front().fix;
+  unwell.fix = status.reasons.front().fix;
   return failure(std::move(unwell));
 }
 

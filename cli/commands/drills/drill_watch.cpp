@@ -11,6 +11,7 @@
 #include "core/message/ipc_compat.hpp"
 #include "core/model/config/clone.hpp"
 #include "core/model/config/members.hpp"
+#include "core/model/reports/finding_traits.hpp"
 #include "status/incidents.hpp"
 
 namespace duet::cli {
@@ -135,8 +136,9 @@ void DrillWatch::see(const ClusterView& view, const std::vector<ClusterEvent>& n
       if (is_exclusive && promoted_nodes(view, item.id).size() > 1) report_.twice.insert(item.id);
     }
   }
-  trouble_ = status.reasons.empty() ? "" : status.reasons.front().text;
-  whole_ = back_ && down_.empty() && status.health == Health::ok;
+  const auto fault = std::ranges::find_if(status.reasons, hinders_planned_work);
+  trouble_ = fault == status.reasons.end() ? "" : fault->text;
+  whole_ = back_ && down_.empty() && fault == status.reasons.end();
   if (!whole_) {
     report_.whole_ms.reset();
   } else if (!report_.whole_ms) {

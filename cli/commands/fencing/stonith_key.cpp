@@ -153,9 +153,9 @@ Outcome<Exit> offer_key(Shell& shell, const Invocation& call, bool renew) {
   if (several && codes.size() != hosts.size()) {
     return failure({.what = "the running duet-admind serves only one host", .fix = "systemctl restart duet-admind"});
   }
-  const std::string from = offered.hosts.empty() || offered.hosts.front().addresses.empty()
-                               ? shell.machine().host_name
-                               : join(offered.hosts.front().addresses, ",");
+  std::vector<std::string> own = offered.hosts.empty() ? std::vector<std::string>{} : offered.hosts.front().addresses;
+  std::erase_if(own, [&](const std::string& address) { return is_floating_address(shell, address); });
+  const std::string from = own.empty() ? shell.machine().host_name : join(own, ",");
   nlohmann::ordered_json offers = nlohmann::ordered_json::array();
   std::string text;
   for (std::size_t i = 0; i < hosts.size(); ++i) {

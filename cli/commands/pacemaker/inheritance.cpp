@@ -122,6 +122,7 @@ Outcome<Inheritance> read_inheritance(Shell& shell, const Invocation& call) {
   Inheritance found{.view = {}, .values = take_state_from_properties(root), .without_effect = {}};
   const std::int64_t now = shell.machine().unix_ms();
   auto cib = DUET_TRY(read_cib(root, {.unix_ms = now}));
+  found.without_effect = cib.texts(Fate::no_effect);  // the review of the change tells what review_cib() adds
   review_cib(cib);
   if (auto lost = cib.texts(Fate::unsupported); !lost.empty()) {
     return failure({.code = Exit::data,
@@ -133,7 +134,6 @@ Outcome<Inheritance> read_inheritance(Shell& shell, const Invocation& call) {
   if (usable) usable = check_inherited_sbd(shell, cib.config);
   if (usable) usable = judge(shell, call, check_alert_files(cib.config));
   DUET_TRY(usable);
-  found.without_effect = cib.texts(Fate::no_effect);
   Simulation due;
   found.view = cib_view(root, cib, now, due);
   found.view.node_name = shell.machine().host_name;

@@ -12,8 +12,7 @@ namespace {
 constexpr std::array general_table{
     Command{.words = "help",
             .synopsis = "[TOPIC | COMMAND...]",
-            .summary = "Help for a command or topic: tutorial exit-codes status-words scores fencing two-node formats "
-                       "alerts pcs-differences.",
+            .summary = "Show the help for a command or topic. 'duet help' lists them.",
             .options = "json",
             .examples = "help resource move\nhelp tutorial\nhelp --json | all commands, machine-readable",
             .json = true,

@@ -10,26 +10,33 @@ namespace duet::cli {
 namespace {
 
 constexpr std::array placement_table{
-    Command{.words = "resource move",
-            .synopsis = "ID [NODE] [--strict] [--promoted]",
-            .summary = "Move a resource or group to the other node without creating a constraint.",
-            .options = "lifetime strict promoted",
-            .examples = "resource move hagroup | move to the other node without waiting\n"
-                        "resource move hagroup server4 --wait | wait until it runs there\n"
-                        "resource move db-clone --promoted | switch over to the other instance\n"
-                        "resource move hagroup --dry-run | show what would happen",
-            .exits = "0 moved or already there   1 cannot run there (reason printed)   124 timeout",
-            .see = "duet resource ban, duet node standby, duet why-not",
-            .kind = Kind::change,
-            .works_on = WorksOn::live_resources,
-            .lacks = without_commit,
-            .min_args = 1,
-            .max_args = 3,
-            .run = resource_move},
+    Command{
+        .words = "resource move",
+        .synopsis = "ID [NODE] [--strict] [--promoted]",
+        .summary = "Move a resource or group to the other node without creating a constraint.",
+        .options = "lifetime strict promoted",
+        .idle = "promoted",
+        .meanings =
+            "strict | same as --safe\nlifetime=T | for pcs compatibility; no effect, as a move leaves no constraint",
+        .force = despite_outage,
+        .examples = "resource move hagroup | move to the other node without waiting\n"
+                    "resource move hagroup server4 --wait | wait until it runs there\n"
+                    "resource move db-clone --promoted | switch over to the other instance\n"
+                    "resource move hagroup --dry-run | show what would happen",
+        .exits = "0 moved or already there   1 cannot run there (reason printed)   124 timeout",
+        .see = "duet resource ban, duet node standby, duet why-not",
+        .kind = Kind::change,
+        .works_on = WorksOn::live_resources,
+        .lacks = without_commit,
+        .min_args = 1,
+        .max_args = 3,
+        .run = resource_move},
     Command{.words = "resource move-with-constraint",
             .synopsis = "ID [NODE] [lifetime=T] [--promoted]",
             .summary = "Move a resource with a constraint that lasts until it is cleared or expires.",
             .options = "lifetime promoted",
+            .idle = "promoted",
+            .force = despite_outage,
             .examples = "resource move-with-constraint hagroup server4\n"
                         "resource move-with-constraint hagroup server4 lifetime=2h",
             .see = "duet resource clear",
@@ -42,6 +49,7 @@ constexpr std::array placement_table{
             .synopsis = "ID [NODE] [lifetime=T] [--promoted]",
             .summary = "Keep a resource off a node until the ban is cleared or expires.",
             .options = "lifetime promoted",
+            .force = despite_outage,
             .examples = "resource ban VIP server1\nresource ban hagroup | ban it from its current node\n"
                         "resource ban hagroup server1 lifetime=30min | the ban expires after 30 minutes",
             .exits = "0 done   107 a service would be left down: needs --force",
@@ -56,6 +64,7 @@ constexpr std::array placement_table{
             .synopsis = "ID [NODE] [--expired] [--promoted]",
             .summary = "Remove the constraints created by ban and move-with-constraint.",
             .options = "expired promoted",
+            .force = despite_outage,
             .examples = "resource clear VIP\nresource clear VIP server1",
             .kind = Kind::change,
             .works_on = WorksOn::configuration,
@@ -73,6 +82,7 @@ constexpr std::array placement_table{
     Command{.words = "resource relocate run",
             .synopsis = "[ID...]",
             .summary = "Move resources to their preferred nodes, ignoring stickiness. Adds no constraint.",
+            .force = despite_outage,
             .examples = "resource relocate run --dry-run\nresource relocate run --wait\nresource relocate run hagroup",
             .exits = "0 moved, or already on the preferred node   107 refused as dangerous   124 timeout",
             .see = "duet resource move",
@@ -82,6 +92,7 @@ constexpr std::array placement_table{
             .run = relocate_run},
     Command{.words = "resource relocate clear",
             .summary = "Cancel pending moves. The resources stay where they are.",
+            .idle = "safe no-strict",
             .examples = "resource relocate clear",
             .see = "duet resource clear",
             .kind = Kind::change,
@@ -109,6 +120,8 @@ constexpr std::array placement_table{
             .synopsis = "TAG [add ID... [--before=ID | --after=ID]] [remove ID...]",
             .summary = "Change the resources of a tag.",
             .options = "before after",
+            .meanings = "before=ID | insert them before this resource\n"
+                        "after=ID | insert them after this resource",
             .examples = "tag update front remove VIP",
             .kind = Kind::change,
             .works_on = WorksOn::configuration,
@@ -126,6 +139,7 @@ constexpr std::array placement_table{
     Command{.words = "resource track",
             .synopsis = "ID NAME [url=URL | process=NAME | interface=NAME] [weight=N] [setting=value]...",
             .summary = "Test something on both nodes, and place the resource by the verdict.",
+            .force = despite_checks,
             .examples = "resource track VIP haproxy process=haproxy weight=2 | 2 points for a node where it runs\n"
                         "resource track VIP uplink interval=2s fall=3 | root's line 'track uplink PROGRAM' must pass",
             .see = "duet resource untrack, duet resource notify, man duet-resource",
@@ -136,6 +150,7 @@ constexpr std::array placement_table{
     Command{.words = "resource untrack",
             .synopsis = "ID NAME...",
             .summary = "Remove trackers of a resource.",
+            .force = despite_outage,
             .examples = "resource untrack VIP uplink",
             .see = "duet resource track",
             .kind = Kind::change,
@@ -145,6 +160,7 @@ constexpr std::array placement_table{
     Command{.words = "resource notify",
             .synopsis = "ID [master|backup|fault|stop|any=NAME]... [instance|group=TEXT] | ID none",
             .summary = "Start scripts on a node when its state for the resource changes.",
+            .force = despite_checks,
             .examples =
                 "resource notify VIP master=promote any=report | root's lines 'notify promote PROGRAM' and so on\n"
                 "resource notify VIP none | remove them",

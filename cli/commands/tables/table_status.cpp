@@ -33,6 +33,7 @@ constexpr std::array status_table{
             .synopsis = "[ID] [node=NODE] [--hide-inactive]",
             .summary = "Show resources only.",
             .options = "hide-inactive full",
+            .idle = "full",
             .examples = "status resources\nstatus resources hagroup\nstatus resources node=server1",
             .json = true,
             .run = status_resources},
@@ -99,25 +100,26 @@ constexpr std::array status_table{
             .json = true,
             .max_args = 0,
             .run = cluster_status},
-    Command{.words = "why",
-            .synopsis = "[ID [NODE] | NODE | health | --last-move ID]",
-            .summary = "Explain where a resource runs, why it does not run, and what would change that.",
-            .options = "last-move",
-            .examples = "why VIP | why VIP runs on its current node, or is not running\n"
-                        "why VIP server4 | why VIP is not running on server4\n"
-                        "why server4 | why a node is unreachable, fenced or in standby\n"
-                        "why health | all reasons for the current health state\n"
-                        "why --last-move VIP | what caused its last move",
-            .exits = "0 explained   1 nothing to explain (--last-move: cause unknown)   105 no such object",
-            .see = "duet why-not, duet status",
-            .json = true,
-            .max_args = 2,
-            .run = why},
+    Command{
+        .words = "why",
+        .synopsis = "[ID [NODE] | NODE | health | --last-move ID]",
+        .summary = "Explain where a resource runs, why it does not run, and what would change that.",
+        .options = "last-move",
+        .examples = "why VIP | why VIP runs on its current node, or is not running\n"
+                    "why VIP server4 | why VIP is not running on server4\n"
+                    "why server4 | why a node is unreachable, fenced or in standby\n"
+                    "why health | all reasons for the current health state\n"
+                    "why --last-move VIP | what caused its last move",
+        .exits = "0 explained   1 the health is OK; ID belongs on NODE; or no move is on record   105 no such object",
+        .see = "duet why-not, duet status",
+        .json = true,
+        .max_args = 2,
+        .run = why},
     Command{.words = "why-not",
             .synopsis = "ID NODE",
             .summary = "Explain why a resource is not running on a node and how to remove each blocker.",
             .examples = "why-not VIP server4",
-            .exits = "0 explained   1 nothing keeps it off that node",
+            .exits = "0 explained   1 it belongs on that node",
             .json = true,
             .min_args = 2,
             .max_args = 2,
@@ -153,6 +155,7 @@ constexpr std::array status_table{
                         "[--fail=ID@NODE] [--standby=NODE] [-f FILE] [--at=N] [--cib=FILE]",
             .summary = "Predict the actions and placement after a failure or change. Changes nothing.",
             .options = "down host-down down-link fence-host-down fail standby at cib",
+            .meanings = "file=FILE | suppose that this file is applied",
             .examples = "simulate --down server1 | server1 becomes unreachable\n"
                         "simulate --host-down server1 | the host that runs server1 loses power\n"
                         "simulate --down-link all | all links fail: which node is fenced?\n"
@@ -172,6 +175,10 @@ constexpr std::array status_table{
         .synopsis = "--list | NODE --method=METHOD [--resource=ID] [--probe=URL] [--repeat=N] [--sync] [--dry-run]",
         .summary = "Deliberately crash a node of a healthy cluster and report the result.",
         .options = "list method resource probe repeat sync dry-run",
+        .meanings = "resource=ID | the resource that --method=resource ends",
+        .danger = "The fault is real. The services are down until they have failed over, and the node's unsaved"
+                  " data is lost.",
+        .asks = "the fault",
         .examples = "crash-test --list | list the methods and earlier crash tests on this machine\n"
                     "crash-test server1 --method=sysrq | kernel panic on server1; run it on server4 or on a machine "
                     "paired with both nodes\n"
@@ -188,6 +195,10 @@ constexpr std::array status_table{
             .synopsis = "[FILE] [--full]",
             .summary = "Validate the cluster's configuration or a configuration file.",
             .options = "full live-check show-errors",
+            .idle = "live-check show-errors",
+            .meanings = "file=FILE | same as the argument FILE\n"
+                        "full | also warnings and hints",
+            .force = "accept what 'duet apply --force' accepts",
             .examples = "verify | errors only\nverify -v | with warnings and hints\n"
                         "verify cluster.duet | commands, JSON or a CIB; needs no cluster",
             .exits = "0 valid   65 the file cannot be read as a configuration   78 not valid",
@@ -201,6 +212,7 @@ constexpr std::array status_table{
             .synopsis = "[AREA...] [--node=NODE] [--fail-on=warning|error] [--fix]",
             .summary = "Check both nodes, their network and the fence host for common problems.",
             .options = "node fail-on fix",
+            .asks = "each fix of --fix",
             .examples = "doctor | run all checks and show only the problems\n"
                         "doctor -v | also show the checks that passed\n"
                         "doctor --fix | apply the automatic fixes, asking before each\n"

@@ -7,10 +7,11 @@
 #include "core/base/format.hpp"
 #include "core/base/text.hpp"
 #include "core/codec/ipc_codec.hpp"
-#include "core/health/file_reports.hpp"
 #include "core/health/serving.hpp"
+#include "core/model/config/members.hpp"
+#include "core/model/config/ties.hpp"
 #include "core/model/options/option_names.hpp"
-#include "core/model/reports/finding_codes.hpp"
+#include "core/model/reports/finding_traits.hpp"
 #include "daemon/admind/common/time_limits.hpp"
 
 namespace duet::admind {
@@ -44,22 +45,21 @@ std::optional<Finding> health_fault(ClusterView view, bool accepts_pinned, const
   }
   const Plan plan = plan_of(view);
   for (const Finding& reason : status_model(view, plan).reasons) {
-    if (reason.code == Code::certificate_expiring) continue;  // a reboot makes it no worse
-    if (!accepts_pinned || !is_pinned(reason)) return reason;
+    if (hinders_planned_work(reason) && !(accepts_pinned && is_pinned(reason))) return reason;
   }
   if (plan.operations.empty()) return std::nullopt;
   return Finding{.text = plan.operations.front().resource + " is being started or stopped"};
 }
 
-std::set<ObjectId> stopped_without_peer(const ClusterView& view) {
-  const Plan with_peer = plan_of(view);
-  ClusterView alone = view;
-  for (auto& [id, node] : alone.state.nodes) node.leaving = id != view.self;
-  std::set<ObjectId> stopped;
-  for (const auto& [id, placed] : plan_of(alone).placement) {
-    if (!placed.node && with_peer.placement.at(id).node) stopped.insert(id);
+/// The services for which the health makes the command need --force, and what is tied to them.
+std::set<ObjectId> pinned_resources(const ClusterView& view) {
+  std::vector<Finding> reasons = status_model(view, plan_of(view)).reasons;
+  reasons.append_range(uncovered_reasons(view));  // the health leaves them out beside another reason
+  std::vector<ObjectId> ids;
+  for (const Finding& reason : reasons) {
+    if (is_pinned(reason)) ids.append_range(primitives_of(view.effective, reason.subject));
   }
-  return stopped;
+  return related_primitives(view.effective, ids);
 }
 
 std::map<ObjectId, std::int32_t> own_fail_counts(const ClusterView& view) {
@@ -196,13 +196,17 @@ Result<void> RebootRun::check() {
   if (good) good = reason_to_end(*view);
   if (good) good = check_pair(*view);
   if (!good) return refuse(good.error());
-  if (job_.force) may_stop_ = stopped_without_peer(*view);
+  if (job_.force) may_stop_ = pinned_resources(*view);
   return {};
 }
 
 Result<std::string> RebootRun::takeover(ClusterView view) {
+  stopped_.clear();
+  const Plan placed = may_stop_.empty() ? Plan{} : plan_of(view);
   for (Primitive& primitive : view.effective.primitives) {
-    if (may_stop_.contains(primitive.id)) primitive.meta[target_role_name] = "Stopped";
+    if (!may_stop_.contains(primitive.id) || placed.placement.at(primitive.id).node) continue;
+    if (!resource_options(view.effective, primitive).stopped) stopped_.push_back(primitive.id);
+    primitive.meta[target_role_name] = "Stopped";
   }
   for (const auto& [id, count] : own_fail_counts(view)) {
     if (count > fail_counts_[id]) return fail(Errc::refused, formatted("{} has failed on {}", id, self_));
@@ -227,14 +231,15 @@ Result<std::string> RebootRun::takeover(ClusterView view) {
 
 Result<void> RebootRun::move_services() {
   hooks_.say(formatted("{}: leaving the cluster, so that {} runs all services", target_, self_));
-  if (!may_stop_.empty()) hooks_.say(formatted("{}: stopped until {} is back", join(may_stop_, ", "), target_));
   if (const auto left = order(target_, RebootStep::leave, job_.target_boot); !left) {
     const char* const doubt = left.error().code == Errc::busy ? "" : ", and may have left the cluster";
     return standing(left.error(), target_ + " is not rebooted" + doubt, "duet status");
   }
   last_progress_ = hooks_.now();
   const auto served = await([this](const ClusterView& view) { return takeover(view); }, steady_looks);
-  return served ? served : bring_back(served.error());
+  if (!served) return bring_back(served.error());
+  if (!stopped_.empty()) hooks_.say(formatted("{}: stopped until {} is back", join(stopped_, ", "), target_));
+  return {};
 }
 
 /// The node has served until now, so it can take the services back, unless the whole cluster is being stopped.
@@ -256,7 +261,7 @@ Result<BootId> RebootRun::run() {
     return standing(fresh.error(), target_ + " is not rebooted", "duet why");
   DUET_TRY(check());
   DUET_TRY(move_services());
-  hooks_.say(formatted("{}: rebooting; {} has recorded the leave and is serving", target_, self_));
+  hooks_.say(formatted("{}: rebooting; {} is serving", target_, self_));
   const Instant began = hooks_.now();
   // The shutdown may cut off the reply.
   const auto sent = order(target_, RebootStep::reboot, job_.target_boot);
@@ -275,7 +280,7 @@ Result<BootId> RebootRun::run() {
       hooks_.say(formatted("{}: back after {}s; waiting for Health OK", target_, (hooks_.now() - began) / 1s));
     }
     if (target.incarnation.boot != boot) return fail(Errc::refused, "it has rebooted once more");
-    has_warning = !expiring_certificates(view).empty();
+    has_warning = status_model(view, plan_of(view)).health != Health::ok;
     return unhealthy(view).value_or(Finding{}).text;
   };
   const auto back = await(is_back, steady_looks);
@@ -286,7 +291,7 @@ Result<BootId> RebootRun::run() {
                   boot == BootId{} ? "is not back from its reboot" : "has rebooted without reaching Health OK", self_),
         "duet status");
   }
-  hooks_.say(target_ + (job_.force || has_warning ? ": rebooted; all services run" : ": rebooted; Health OK"));
+  hooks_.say(target_ + (has_warning ? ": rebooted; all services run" : ": rebooted; Health OK"));
   return boot;
 }
 

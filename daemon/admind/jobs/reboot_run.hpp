@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "core/message/ipc.hpp"
 #include "daemon/admind/common/nodes.hpp"
@@ -53,7 +54,8 @@ class RebootRun {
   Instant deadline_;
   std::set<std::string> fencings_;                ///< those from before the job
   std::map<ObjectId, std::int32_t> fail_counts_;  ///< on this node, before the job
-  std::set<ObjectId> may_stop_;                   ///< with `force`: what cannot run on this node
+  std::set<ObjectId> may_stop_;                   ///< with `force`: what may have no node during the reboot
+  std::vector<ObjectId> stopped_;                 ///< those of them that have none
   Instant last_progress_;                         ///< when the takeover was last seen to work or to be done
 };
 

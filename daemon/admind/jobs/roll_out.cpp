@@ -208,9 +208,7 @@ SetupResult roll_out(Nodes& nodes, Progress& progress, const RollOutFile& wanted
   RolloutRun run{rollout, progress, wanted};
   SetupResult result;
   const auto end_with = [&](Error error, const std::string& state) {
-    std::string& text = error.why.empty() ? error.what : error.why;
-    if (text.ends_with('.') && !text.ends_with("..")) text.pop_back();  // of another program's sentence
-    text += "; " + state;
+    error.what += "; " + state;  // `why` may end in another program's words
     result.error = std::move(error);
   };
   if (const auto tested = run.test(); !tested) {

@@ -128,7 +128,7 @@ class Transition {
   }
 
   /// `former`: the files that a rollback restores.
-  SetupResult run(const std::vector<NodeFile>& former, const StageChange& wanted) {
+  SetupResult run(const std::vector<NodeFile>& former, const StageChange& wanted, const std::string& announcement) {
     trusted_ = wanted.nodes;
     files_ = {former};
     for (std::size_t step = 1; step + 1 < confs_.size(); ++step) {
@@ -141,7 +141,7 @@ class Transition {
     for (std::size_t step = 1; step < confs_.size(); ++step) {
       const bool last = step + 1 == confs_.size();
       if (auto up = await_links(step - 1, step); !up) return go_back(step - 1, up.error());
-      tools_.progress.say({"", last ? "Sending updated corosync.conf to nodes..." : step_text(step)});
+      tools_.progress.say({"", last ? announcement : step_text(step)});
       const std::string base = to_hex(sha256(as_bytes(files_[step - 1].front().content.view())));
       result = install(step, last, step == 1 ? wanted.based_on : base);
       if (result.error && result.error->code == Errc::unknown_result) {  // the files arrive later, without a reload
@@ -342,7 +342,14 @@ SetupResult change_and_reload(const Tools& tools, const std::vector<std::string>
   if (const auto planned = transition.plan(); !planned) return failed(planned.error());
   // Do not roll back to the file of a node outside the ring: that file may be the reason why the node is outside.
   const bool syncs_members = *before == *after && !working_links(tools.nodes, names, *before).empty();
-  return transition.run(syncs_members ? files_before_sync(tools.nodes, names, *before, present) : present, wanted);
+  const auto key_among = [](const std::vector<NodeFile>& files) {
+    const auto key = std::ranges::find(files, FileKind::corosync_key, &NodeFile::kind);
+    return key == files.end() ? std::string_view{} : key->content.view();
+  };
+  const bool is_new_key = *before == *after && key_among(present) != key_among(wanted.files);
+  return transition.run(
+      syncs_members ? files_before_sync(tools.nodes, names, *before, present) : present, wanted,
+      is_new_key ? "Sending a new corosync key to nodes..." : "Sending updated corosync.conf to nodes...");
 }
 
 }  // namespace duet::admind

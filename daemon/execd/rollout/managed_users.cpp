@@ -218,8 +218,8 @@ Result<void> try_user(const ReadinessList& list, const FileUser& user, StepRepor
   }
   for (const std::string& path : readers.unopened())
     report.doubts.push_back(user.doubt(
-        formatted("{} was not seen to open {} at its reload, so the trial has not tested it", user.resource, path)));
-  report.words += formatted("; reloaded {}, {}", user.resource, check ? "whose check passes" : "which has no check");
+        formatted("{} was not seen to open {} at its reload, so the reload has not tested it", user.resource, path)));
+  report.words += formatted("; reloaded {}{}", user.resource, check ? ", whose check passes" : "");
   return {};
 }
 
@@ -240,8 +240,8 @@ Result<void> check_recovery(const FileUser& user) {
 }
 
 std::unexpected<Error> moved_meanwhile(const FileUser& user) {
-  return fail(Errc::busy, formatted("the cluster has moved or stopped {} during its trial", user.resource),
-              "the trial says nothing about the file", "roll it out again once the service runs: duet status");
+  return fail(Errc::busy, formatted("the cluster has moved or stopped {} while it tried the file", user.resource),
+              "so it is not known whether the file works", "roll it out again once the service runs: duet status");
 }
 
 /// Refuses a service whose trial could not succeed.
@@ -422,7 +422,7 @@ Result<StepReport> ManagedUsers::reload(const ReadinessList& list, const std::ve
       if (user.has_ended) report.words += formatted("; {} is down here, and was not reloaded", user.resource);
       if (ran_at_test_.contains(user.resource))
         report.doubts.push_back(
-            user.doubt(user.resource + " has stopped here meanwhile, so no trial has tested the file here"));
+            user.doubt(user.resource + " has stopped here meanwhile, so it has not tried the file here"));
     } else if (checked) {
       if (const auto tried = try_user(list, user, report); !tried) {
         if (current_().moves.has_met(user.resource, began)) return moved_meanwhile(user);

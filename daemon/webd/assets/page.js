@@ -73,6 +73,8 @@ function show(text) {
   const fresh = new DOMParser().parseFromString(text, "text/html");
   const wanted = fresh.getElementById("page");
   if (!wanted) throw new Error("the answer is not the status page");
+  // The server opens only the newest incident, but somebody may be reading the one before.
+  for (const { id } of page.querySelectorAll("details[open]")) fresh.getElementById(id)?.toggleAttribute("open", true);
   for (const [id, open] of chosen) fresh.getElementById(id)?.toggleAttribute("open", open);
   // A resource that moves to the other node is a new element, and takes the focus along.
   const focused = document.activeElement?.closest("details")?.id;

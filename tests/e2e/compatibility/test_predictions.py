@@ -57,7 +57,7 @@ def test_same_as_crm_simulate(c):
     """The same placement, roles, stops and fencings, or a listed difference."""
     program = Path(c.build_dir, "cli/duet")
     listed = subprocess.run([program, "help", "pcs-differences"], capture_output=True, text=True, check=True).stdout
-    faults = [f"the help does not say: {words}" for words in DELIBERATE if words not in listed]
+    faults = [f"the help does not say: {words}" for words in DELIBERATE if words not in " ".join(listed.split())]
     expected = {case: text for cases in DELIBERATE.values() for case, text in cases.items()}
     with tempfile.TemporaryDirectory() as folder:
         scheduler, path = Scheduler(folder), Path(folder, "case.xml")

@@ -3,6 +3,7 @@
 
 from harness import replacement
 from harness.manual import Page, first_cluster
+from harness.runner import expect
 from lab import fencehost
 
 CONFIG = "/etc/haproxy/haproxy.cfg"
@@ -45,6 +46,22 @@ def test_nothing_is_taken_over(c):
         page.play()
 
 
+def test_power_cut_in_maintenance(c):
+    """The health names the service, and the commands that `why` prints bring it back in their order."""
+    first_cluster(c)
+    c.duet("server1", "property set maintenance-mode=true")
+    c.server1.crash()
+    c.wait(lambda: "Health: UNKNOWN - hagroup may be down" in c.text_status("server4"), 30, "the health says so", 0.3)
+    advice = c.duet("server4", "why hagroup").stdout
+    print(advice, flush=True)
+    confirm, end = "stonith confirm server1", "property set maintenance-mode=false"
+    expect(0 < advice.find(confirm) < advice.find(end), advice)
+    c.duet("server4", f"{confirm} --yes")
+    c.wait(lambda: "Health: DOWN - hagroup runs on no node" in c.text_status("server4"), 10, "it is down", 0.3)
+    c.duet("server4", end)
+    c.wait_served("server4")
+
+
 def test_replacing_a_node(c):
     """A stock machine takes the place of server4."""
     first_cluster(c)
@@ -55,4 +72,4 @@ def test_replacing_a_node(c):
 
 
 test_symptoms.machines = test_nothing_is_taken_over.machines = test_replacing_a_node.machines = True
-test_nothing_is_taken_over.two_hosts = True
+test_power_cut_in_maintenance.machines = test_nothing_is_taken_over.two_hosts = True

@@ -5,6 +5,7 @@ from compatibility.test_takeover import install_duet, pacemaker_pair
 from harness import bmc
 from harness.keepalived_pair import Pair, haproxy_conf
 from harness.manual import Page
+from harness.runner import expect
 from lab.settings import HOST_IP
 
 
@@ -50,6 +51,9 @@ def test_from_pacemaker(c):
     with Page(c, "docs/start/from-pacemaker.md") as page:
         page.play(before="apt install")
         install_duet(c)
+        page.play(before="take-over")
+        said = page.step()
+        expect(said.count("have-watchdog") == 1, f"what has no effect is not told once:\n{said}")
         page.play()
 
 

@@ -250,6 +250,28 @@ def test_hung_agent(c):
     c.duet("server4", "alert delete slow")
 
 
+def test_new_reason_and_planned_job(c):
+    """A fault is posted beside a lasting warning, and the alerts of a planned reboot say that it is planned."""
+    def health():
+        return [body for name in c.nodes for body in _posted(c, name) if body["kind"] == "health"]
+
+    _without_alerts(c)
+    _create_webhook(c)
+    c.duet("server1", "alert test")  # duet-alertd runs, and knows the present health
+    c.duet("server1", "property set stonith-enabled=false")
+    c.wait(health, 20, "the lasting warning", 0.5)
+    c.sh("server4", "echo blance >>/etc/haproxy/haproxy.cfg")
+    c.wait(lambda: any("new: server4 is not ready" in body["text"] for body in health()), 60, "the new reason", 0.5)
+    c.sh("server4", "sed -i '$d' /etc/haproxy/haproxy.cfg; sync")
+    c.duet("server1", "property set stonith-enabled=true")
+    c.wait_settled(60)
+    before = len(_posted(c, "server1"))
+    c.duet("server1", "node reboot server4", timeout=180)
+    lost = [body for body in _posted(c, "server1")[before:] if body["kind"] == "node"]
+    expect(lost and all(body["planned_job"] == "reboot of server4" for body in lost), str(lost))
+    _without_alerts(c)
+
+
 def test_agent_that_cannot_run(c):
     """An agent is refused if either node's unprivileged user cannot run it; forced, it shows before any event."""
     _without_alerts(c)

@@ -19,6 +19,12 @@ NOTE_TAKEOVER = """new MutationObserver(() => {
 SELECT = """const text = document.querySelector(arguments[0]).firstChild, at = text.data.lastIndexOf(arguments[1]);
 getSelection().setBaseAndExtent(text, at, text, at + arguments[1].length);
 return text.data;"""
+# The names of ordinary length that stand on more than one line.
+BROKEN_NAMES = """return [...document.querySelectorAll('#overview td:first-child, #nodes b, #nodes h2')].filter(one => {
+    const range = document.createRange();
+    range.selectNodeContents(one);
+    return one.textContent.length <= 24 && range.getClientRects().length > 1;
+}).map(one => one.textContent);"""
 # The lowest contrast of any visible text, as WCAG defines it, with the opacity of its ancestors.
 LOWEST_CONTRAST = """const rgb = colour => colour.match(/[\\d.]+/g).map(Number);
 const light = colour => colour.slice(0, 3).map(part => part / 255)
@@ -50,13 +56,15 @@ def _shows(c, browser, selector, text, timeout=15):
 
 
 def _fits_narrow_screens(browser, name):
-    for width in (360, 705, 900):  # the tables change their layout at 704
+    for width in (360, 720, 900, 1060):  # the layout changes at 704 and at 1056
         browser.emulate(width=width)
         browser.screenshot(f"{name}-{width}")
         expect(browser.script("return document.documentElement.scrollWidth") <= width, f"{width} px scroll sideways")
         edges = browser.script("return [...document.querySelectorAll('#overview td')]"
                                ".map(cell => cell.getBoundingClientRect().right)")
         expect(0 < min(edges) and max(edges) <= width, f"{width} px lose a column of the overview: {edges}")
+        broken = browser.script(BROKEN_NAMES)
+        expect(width < 700 or not broken, f"{width} px break the names {broken}")
     browser.emulate()
 
 
@@ -144,6 +152,29 @@ def test_a_selection_stays(c):
         expect(browser.script("return String(getSelection())") == "duet node unstandby server4", "the command is lost")
         browser.screenshot("warnings")
     c.duet("server1", "resource manage haproxy")
+
+
+def test_incidents_and_maintenance(c):
+    """An open incident stays open when others arrive, older ones are counted, and maintenance promises nothing."""
+    name = "customer_portal_backend"
+    with Browser(c.lab) as browser:
+        _open(c, browser, "server4")
+        c.duet("server1", f"resource create {name} ocf:heartbeat:Dummy --wait")
+        for moves in range(10):
+            c.duet("server1", f"resource move {name} --wait")
+            if moves == 0:
+                _shows(c, browser, "#incidents details[open]", name)
+                first = browser.script("return document.querySelector('#incidents details[open]').id")
+            if moves == 2:
+                c.wait(lambda: browser.script("return document.querySelector('#incidents details').id") != first,
+                       15, "a newer incident", 0.2)
+                expect(browser.script("return document.getElementById(arguments[0]).open", first), "it has closed")
+        _shows(c, browser, "#older", "duet events --incidents")
+        c.duet("server1", "property set maintenance-mode=true")
+        _shows(c, browser, "#health", "may be down unnoticed")
+        _fits_narrow_screens(browser, "maintenance")
+    c.duet("server1", "property set maintenance-mode=false")
+    c.duet("server1", f"resource delete {name}")
 
 
 def test_page_is_marked_when_stale(c):

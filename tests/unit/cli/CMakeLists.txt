@@ -16,7 +16,7 @@ duet_test(cli_test LABEL unit
           node_reboot_test.cpp init_again_test.cpp check_trial_test.cpp rollout_test.cpp covered_files_test.cpp
           edit_guard_test.cpp outage_rule_test.cpp preview_test.cpp slips_test.cpp backup_test.cpp guard_test.cpp
           command_file_test.cpp others_work_test.cpp look_alikes_test.cpp keepalived_import_test.cpp
-          kept_file_test.cpp
+          kept_file_test.cpp help_test.cpp
   DEPENDS cli admind_parts admin process xvm
   LINKS nlohmann_json::nlohmann_json)
 target_compile_definitions(cli_test PRIVATE

@@ -39,7 +39,7 @@ TEST_CASE("trial: a command that repeats or needs a change on trial does not go 
   daemon.view.committed.unconfirmed = Unconfirmed{{1, 7}, 5min, daemon.view.effective};
   REQUIRE(duet(daemon, "resource ungroup hagroup --confirm-within=5min").code == 0);
   REQUIRE(duet(daemon, "resource group add other VIP haproxy --confirm-within=5min").code == 0);
-  const auto warns = Catch::Contains("commit 7 is on trial");
+  const auto warns = Catch::Contains("commit 7 is not confirmed yet");
   CHECK_THAT(duet(daemon, "resource meta other priority=1").err, warns);
   CHECK_THAT(duet(daemon, "resource group add other haproxy").err, warns);
   CHECK_THAT(duet(daemon, "resource meta VIP priority=1").err, !warns);

@@ -419,6 +419,12 @@ TEST_CASE("stonith key: the host gets the machines of the map, and none is guess
       {"floating", {"ocf", "duet", "IPaddr2"}, {{"ip", "192.168.122.15"}}, {}, {}});
   CHECK(offered("stonith key rotate hv1 --force --fence-map=server1:a;server4:b") ==
         "192.168.122.11:a,192.168.122.14:b");
+  cluster.daemon.admind.answer = [answer = cluster.daemon.admind.answer](const auto& request, const auto& say) {
+    SetupResult result = answer(request, say);
+    result.hosts = {{"server1", {"192.168.122.11", "192.168.122.15"}, 2224, ""}};
+    return result;
+  };
+  CHECK_THAT(cluster.run("stonith key rotate hv1 --force").out, Catch::Contains("--from=192.168.122.11 --token"));
   CHECK(cluster.run("stonith key distribute hv1 --fence-map=server9:a").code == 105);
   CHECK(cluster.run("stonith key distribute hv1 --fence-map=server1").code == 64);
   CHECK(cluster.run("stonith key distribute --fence-map=server1:a").code == 64);

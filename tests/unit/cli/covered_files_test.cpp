@@ -99,4 +99,11 @@ TEST_CASE_METHOD(SurveyedPair, "covered files: a roll-out writes only the path t
   CHECK(roll_out("main").code == 0);
 }
 
+TEST_CASE_METHOD(SurveyedPair, "covered files: the completion of rollout offers what a service reads",
+                 "[cli][complete]") {
+  CHECK_THAT(run("__complete rollout /").out, Catch::Contains("/etc/haproxy/site.pem\n") && !Catch::Contains("nginx"));
+  CHECK(run("__complete rollout own").out == "own.map\n");
+  CHECK(run("__complete rollout own.map /").out.empty());
+}
+
 }  // namespace duet::cli::test

@@ -8,6 +8,7 @@
 
 #include "cli/commands/drills/drill.hpp"
 #include "core/codec/ipc_codec.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 #include "tests/unit/cli/schema.hpp"
@@ -113,6 +114,13 @@ TEST_CASE("crash-test: it is a planned job, and harms nothing beside another", "
   CHECK(admind.jobs.back().verb == ControlJob::Verb::end);
   CHECK(admind.jobs.back().job.title == "crash test of server1 (sysrq)");
   CHECK_FALSE(admind.jobs.back().job.error);
+}
+
+TEST_CASE("crash-test: a certificate that expires neither refuses nor fails it", "[cli][drill]") {
+  Pair pair;
+  pair.daemon.view.warnings = {{.code = Code::certificate_expiring, .text = "a certificate expires"}};
+  CHECK(duet(pair.daemon, "crash-test server1 --method=sysrq --yes").code == 0);
+  CHECK(pair.harmed);
 }
 
 TEST_CASE("crash-test: asks the node, harms it, tells each step and the verdict", "[cli][drill]") {

@@ -107,6 +107,13 @@ TEST_CASE("export: that of init's pair is short, and changes nothing", "[cli][ke
     for (const char* added : {"op start", "op stop", "default-ops", "starts-unfenced", "kind=", "symmetrical="})
       CHECK_THAT(text, !Catch::Contains(added));
     CHECK(cluster.attempt(text, "apply --prune").err == "unchanged\n");
+    std::string edited = text;
+    edited.replace(edited.find("/health"), 7, "/alive");
+    const std::string difference = cluster.attempt(edited, "diff").out;
+    CHECK_THAT(difference,
+               Catch::Contains("/alive") && !Catch::Contains("op start") && !Catch::Contains("default-ops"));
+    CHECK_THAT(cluster.attempt(edited, "apply --dry-run").out, Catch::StartsWith(difference));
+    for (const auto line : split(difference, '\n')) CHECK((line.size() <= 100 && (line[0] == '-' || line[0] == '+')));
     const std::string force = options.ends_with("--force") ? " --force" : "";  // the fake agent lacks drain_ms
     CHECK(verified(text, "verify" + force).code == 0);
     FiledCluster copy;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // node reboot: the command, and the steps of duet-admind on views of the tutorial's cluster.
 #include "core/codec/ipc_codec.hpp"
+#include "core/model/reports/finding_codes.hpp"
 #include "daemon/admind/jobs/reboot_run.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
@@ -87,6 +88,10 @@ TEST_CASE("node reboot: the reboot needs Health OK, a recorded leave and a servi
   SECTION("a warning") {
     stage.view.warnings = {{.text = "a link is down"}};
     expected = "| server4 is not rebooted: the health is not OK: a link is down";
+  }
+  SECTION("a certificate that expires") {
+    stage.view.warnings = {{.code = Code::certificate_expiring, .text = "a certificate expires"}};
+    expected = "leave reboot done";
   }
   SECTION("a server that hangs on the node") {
     stage.target().fitness.hung = {"haproxy"};
@@ -200,6 +205,26 @@ TEST_CASE("node reboot: --all begins with the idle node, and follows the job to 
   CHECK(done.out == "one\ntwo\n");
   CHECK(setup_of<ControlRebootOn>(daemon, 1).request.job.target_boot ==
         daemon.view.state.node(server4).incarnation.boot);
+}
+
+TEST_CASE("node reboot: the guard refuses what it refuses of a standby, for either node of --all", "[cli][reboot]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  CHECK_THAT(duet(daemon, "node reboot server1 --dry-run").out,
+             Contains("VIP would move") && Contains("Would reboot server1."));
+  daemon.view.state.nodes[server4].fitness.readiness = {.round = 1, .faults = {{"haproxy", "it is masked"}}};
+  const Printed standby = duet(daemon, "node standby server1");
+  REQUIRE(standby.code == 107);
+  for (const char* line : {"node reboot server1", "node reboot --all"}) {
+    daemon.later = [](ClusterView& view) { ++view.state.nodes[server4].fitness.readiness->round; };
+    const Printed refused = duet(daemon, line);
+    CHECK(refused.code == 107);
+    CHECK_THAT(refused.err, Contains("hagroup would be left down: server4 is not ready for haproxy"));
+  }
+  for (const SetupRequestBody& request : daemon.admind.requests) {
+    const auto* reboot = std::get_if<ControlRebootOn>(&request);
+    CHECK((reboot == nullptr || reboot->request.verb == RebootVerb::check));
+  }
 }
 
 }  // namespace duet::cli::test::reboots

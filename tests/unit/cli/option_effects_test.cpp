@@ -40,6 +40,10 @@ class OptionTrials {
   /// What is wrong with the pair; empty if nothing.
   std::string fault_of(const Command& command, const OptionInfo& option) {
     const CommandOption pair{std::string{command.words}, std::string{option.name}};
+    if (option.name == "force" || option.name == "yes") return unlisted_override(command, option);
+    if (!general_.contains(pair.second) &&
+        std::ranges::contains(split(command.idle, ' '), option.name) != holding_.contains(pair))
+      return "Command::idle, by which the help leaves it out, disagrees with the rows 'holds'";
     if (general_.contains(pair.second)) return option.where == 1 ? "" : "it is no option of all commands";
     if (const auto tested = tested_.extract(pair)) {
       const auto& [file, spelling] = tested.mapped();
@@ -78,6 +82,20 @@ class OptionTrials {
   }
 
  private:
+  /// The help must list --force or --yes if the option gets one of the command's lines past a refusal.
+  std::string unlisted_override(const Command& command, const OptionInfo& option) {
+    if (matters(command, option) || (option.name == "force" && !command.asks.empty())) return "";  // it implies --yes
+    const std::string name = formatted("--{}", option.name);
+    for (SampleLine line : lines_[std::string{command.words}]) {
+      std::erase_if(line.words, [](const std::string& word) { return word == "--force" || word == "--yes"; });
+      for (const char* state : {"", "standby", "failed-start"}) {
+        if (*state != 0) line.state = state;
+        if (transcript(line, {}).code != transcript(line, {name}).code) return "it matters, but the help lacks it";
+      }
+    }
+    return "";
+  }
+
   void read_row(std::vector<std::string_view> cells) {
     for (std::string_view& cell : cells)
       cell = cell.substr(0, cell.find_last_not_of(' ') + 1).substr(cell.find_first_not_of(' '));

@@ -6,7 +6,6 @@
 
 #include "cli/commands/run.hpp"
 #include "cli/commands/tables/table.hpp"
-#include "cli/grammar/help.hpp"
 #include "cli/words/words.hpp"
 #include "core/base/text.hpp"
 #include "tests/catch.hpp"
@@ -374,56 +373,6 @@ TEST_CASE("grammar: only what is meant for later, or never, answers that it is n
     const bool meant = later.contains(command->words) || never.contains(command->words);
     if (command->kind == Kind::later) CHECK(meant);
   }
-}
-
-TEST_CASE("help: every command and group has one, within 120 columns", "[cli][help]") {
-  for (const auto* command : all_commands()) {
-    if (command->words.starts_with("__")) continue;
-    CAPTURE(command->words);
-    FakeDaemon daemon;
-    daemon.down = true;
-    const auto done = duet(daemon, std::string{command->words} + " --help");
-    CHECK(done.code == 0);
-    CHECK(done.err.empty());
-    CHECK(done.out.find("Usage: duet " + std::string{command->words}) != std::string::npos);
-    if (command->kind != Kind::later) CHECK(done.out.find("Examples:\n  duet ") != std::string::npos);
-    CHECK(duet(daemon, "help " + std::string{command->words}).out == done.out);
-    for (const auto line : split(done.out, '\n')) {
-      if (line.starts_with("Usage:") || line.starts_with("  duet ")) continue;
-      CAPTURE(line);
-      CHECK(line.size() <= 120);
-    }
-  }
-  for (const auto* group : {"node", "cluster", "host"}) {
-    FakeDaemon daemon;
-    daemon.down = true;
-    const auto done = duet(daemon, std::string{group} + " --help");
-    CHECK(done.code == 0);
-    CHECK(done.out.find(std::string{"Commands below 'duet "} + group) == 0);
-  }
-}
-
-TEST_CASE("help: of move it has the usual layout", "[cli][help]") {
-  FakeDaemon daemon;
-  const auto text = duet(daemon, "resource move --help").out;
-  CHECK(text.starts_with(
-      "Move a resource or group to the other node without creating a constraint.\n\n"
-      "Usage: duet resource move ID [NODE] [--strict] [--promoted] [--wait[=N]] [--dry-run]\n\nExamples:\n"));
-  CHECK(text.find("Exit:  0 moved or already there   1 cannot run there (reason printed)   124 timeout\n") !=
-        std::string::npos);
-}
-
-TEST_CASE("help: topics, the table as JSON, and nothing for an unknown word", "[cli][help]") {
-  FakeDaemon daemon;
-  for (const auto* topic : {"tutorial", "exit-codes", "status-words", "scores", "fencing", "two-node", "formats",
-                            "alerts", "pcs-differences"}) {
-    CHECK(duet(daemon, std::string{"help "} + topic).out.size() > 200);
-  }
-  CHECK(duet(daemon, "help --output-format=json").out.starts_with(R"({"schema":"duet.help/1")"));
-  CHECK(duet(daemon, "help nonsense").code == 64);
-  CHECK(duet(daemon, "").code == 0);
-  CHECK(duet(daemon, "-q").code == 64);
-  CHECK(duet(daemon, "--version").out.starts_with("duet "));
 }
 
 TEST_CASE("completion: words, ids and options, nothing when the daemon is down", "[cli][complete]") {

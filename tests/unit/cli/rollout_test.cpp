@@ -55,6 +55,7 @@ TEST_CASE_METHOD(DoubtingPair, "rollout: it goes on alone, and says what a missi
   const Printed done = roll_out(" --force");
   CHECK((done.code == 0 && order.first == "server1" && order.last.empty()));
   CHECK_THAT(done.err, Catch::Contains("haproxy has no check"));
+  CHECK_THAT(roll_out("").err, Catch::StartsWith("Error:") && !Catch::Contains("has no check"));
 }
 
 TEST_CASE("rollout: a move to a node that is behind needs --force", "[cli][rollout]") {

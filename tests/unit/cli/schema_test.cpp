@@ -30,7 +30,7 @@ std::string line_of(const Command& command, const std::string& fence_key, const 
       {"stonith key show-digest", "stonith key show-digest " + fence_key},
       {"config backup", "config backup"},
       {"report", "report --overwrite " + report},
-      {"node reboot", "node reboot --all --dry-run"},
+      {"node reboot", "node reboot server4 --dry-run"},
       {"rollout", "rollout app " + fence_key},
       {"why-not", "why-not VIP server4"},
   };

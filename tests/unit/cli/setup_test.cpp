@@ -1,8 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // `cluster setup` in every spelling that pcs 0.9 to 0.12 know, and `init`.
+#include <filesystem>
+#include <fstream>
+
 #include "cli/commands/cluster/setup_words.hpp"
 #include "cli/commands/tables/table.hpp"
+#include "core/xvm/request.hpp"
 #include "tests/catch.hpp"
+#include "tests/temporary_directory.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
 namespace duet::cli::test {
@@ -202,8 +207,9 @@ TEST_CASE("init: prints the commands that it equals and runs them", "[cli][init]
   CHECK(daemon.admind.requests.empty());
   const auto done = duet(daemon, line);
   CHECK(done.code == 0);
-  for (const auto& word : {"duet cluster auth", "duet cluster setup", "duet resource create haproxy"})
+  for (const auto& word : {"duet cluster setup", "duet resource create haproxy"})
     CHECK_THAT(done.err, Catch::Contains(word));
+  CHECK_THAT(done.out + done.err, !Catch::Contains("C0DE"));
   CHECK(daemon.view.effective.group("web")->members == std::vector<ObjectId>{"VIP", "haproxy"});
   CHECK(daemon.view.effective.devices.size() == 1);
   // The address of an earlier version has no tickle-clients.
@@ -228,8 +234,8 @@ TEST_CASE("init: this node is named like its peer, with or without a domain", "[
 TEST_CASE("init: --fence-host fences over TCP", "[cli][init]") {
   FakeDaemon daemon;
   const std::string line = "init TestCluster server4 --dry-run --fence-host=";
-  CHECK_THAT(duet(daemon, line + "192.0.2.1 --fence-map=a:A").out,
-             Catch::Contains("create vmfence fence_virt ipaddr=192.0.2.1 pcmk_host_map=a:A notice=yes"));
+  CHECK_THAT(duet(daemon, line + "192.0.2.1 --fence-map=server1:A;server4:B").out,
+             Catch::Contains("fence_virt ipaddr=192.0.2.1 'pcmk_host_map=server1:A;server4:B' notice=yes"));
   CHECK_THAT(duet(daemon, line + "kvm1 --fence-map=a:A").err, Catch::Contains("is not an IP address"));
   CHECK_THAT(duet(daemon, line + "192.0.2.1").err, Catch::Contains("needs '--fence-map'"));
 }
@@ -260,6 +266,53 @@ TEST_CASE("init: stops at the first step that fails, and says that it can go on"
   CHECK(duet(daemon, "init X server4 --vip=10.0.0.9").code == 64);
   CHECK(duet(daemon, "init X server4 --vip=10.0.0.9/24 --no-start").code == 64);
   CHECK(duet(daemon, "init X server4 --nic=eth0").code == 64);
+}
+
+TEST_CASE("init: the nodes' progress is shown only with -v, but their warnings always", "[cli][init]") {
+  FakeDaemon daemon;
+  daemon.view = empty_view();
+  daemon.admind.answer = [](const SetupRequestBody& request, const auto& say) {
+    if (std::holds_alternative<SetUpCluster>(request)) {
+      say({"server4", "Succeeded", false});
+      say({"server4", "its clock is wrong", true});
+    }
+    return SetupResult{};
+  };
+  const bool is_verbose = GENERATE(false, true);
+  const Printed done = duet(daemon, std::string{"init X server4 --token=C0DE"} + (is_verbose ? " -v" : ""));
+  CHECK((done.out + done.err).contains("Succeeded") == is_verbose);
+  CHECK_THAT(done.err, Catch::Contains("Warning: server4: its clock is wrong") && !Catch::Contains("--fence-map"));
+}
+
+TEST_CASE("init: a wrong --fence-map is refused before the first step", "[cli][init]") {
+  const duet::test::TemporaryDirectory root;
+  const auto put = [&](const std::string& path, std::string_view text) {
+    const std::filesystem::path file = root.path() + path;
+    std::filesystem::create_directories(file.parent_path());
+    std::ofstream{file} << text;
+    std::filesystem::permissions(file, std::filesystem::perms::owner_all);
+  };
+  put(std::string{xvm::default_key_file}, std::string(64, 'k'));
+  put("/usr/libexec/duet/fence_xvm",
+      "#!/bin/sh\ngrep -q '=node4$' || exit 0\n"
+      "echo 'The host 10.0.0.1 knows no domain node4. It shows this node: Node1, Node4. Names are exact.'; exit 1\n");
+  FakeDaemon daemon;
+  daemon.view = empty_view();
+  const auto init = [&](const std::string& map) {
+    return duet(daemon, "init X server4 --token=C0DE --fence-map=" + map, {.file_root = root.path()});
+  };
+  for (const auto& [map, reason] : {std::pair{"server1:Node1", "no virtual machine for server4"},
+                                    {"Node1:server1;Node4:server4", "neither server1 nor server4"},
+                                    {"server1:Node1;server4:Node1", "the same virtual machine"},
+                                    {"server1", "is not NODE:PLUG"},
+                                    {"server1:Node1;server4:node4", "has no VM 'node4'"}}) {
+    CHECK_THAT(init(map).err, Catch::StartsWith("Error:") && Catch::Contains(reason));
+    CHECK(daemon.admind.requests.empty());
+  }
+  CHECK(init("server1:Node1;server4:Node4 --dry-run").code == 0);
+  CHECK(init("server1:Node1;server4:node4 --no-proof").code == 0);
+  CHECK(daemon.tried.empty());
+  CHECK(daemon.view.effective.devices.size() == 1);
 }
 
 }  // namespace duet::cli::test

@@ -86,4 +86,25 @@ TEST_CASE("why: a failing fence device covers nothing yet, and has a next step",
   CHECK_THAT(duet(daemon, "why vmfence").out, !Contains("covered\n") && Contains("duet stonith test"));
 }
 
+TEST_CASE("why: an explanation exits with 0, also of what is as it should be", "[cli][why]") {
+  FakeDaemon daemon;
+  daemon.view = tutorial_view();
+  for (const char* line : {"why hagroup", "why VIP", "why server1", "why vmfence"}) CHECK(duet(daemon, line).code == 0);
+  for (const char* line : {"why health", "why-not VIP server1"}) CHECK(duet(daemon, line).code == 1);
+}
+
+TEST_CASE("why: the end of a maintenance is advised only after the lost node is dealt with", "[cli][why]") {
+  FakeDaemon daemon;
+  daemon.view = states().at("down-unfenced")();
+  const bool is_of_cluster = GENERATE(false, true);
+  ClusterConfig& config = daemon.view.effective;
+  for (Node& node : config.nodes)
+    (is_of_cluster ? config.properties["maintenance-mode"] : node.attributes["maintenance"]) = "true";
+  const std::string said = duet(daemon, "why hagroup").out;
+  INFO(said);
+  const std::size_t end = said.find(is_of_cluster ? "maintenance-mode=false" : "node unmaintenance");
+  REQUIRE(end != std::string::npos);
+  CHECK(said.find("duet stonith confirm") < end);
+}
+
 }  // namespace duet::cli::test

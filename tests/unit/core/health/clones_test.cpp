@@ -28,4 +28,17 @@ TEST_CASE_METHOD(ServedPair, "clones: the health names the operation that runs, 
   CHECK(reason->text == concat("db-clone is not promoted: the ", to_string(action), " of db on a is in progress"));
 }
 
+TEST_CASE_METHOD(ServedPair, "clones: the successor of a role is judged as after the loss of its node", "[health]") {
+  view.effective.clones = {{"db-clone", "db", {{"promotable", "true"}}}};
+  view.state.resources["db"].cloned = true;
+  for (Node& node : view.effective.nodes) node.attributes["master-db"] = "10";
+  set("db", a, Activity::running).promotion = Promotion::promoted;
+  set("db", b, Activity::running);
+  view.effective.colocations = {{"with", "db-clone", "mariadb", Score::infinity()}};
+  view.effective.colocations.front().role = ResourceRole::promoted;
+  CHECK(found() == Found{});
+  view.effective.nodes[1].attributes["master-db"] = "-1";
+  CHECK(found() == Found{"no_successor db-clone@b"});
+}
+
 }  // namespace duet

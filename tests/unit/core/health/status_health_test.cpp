@@ -45,4 +45,11 @@ TEST_CASE_METHOD(ServedPair, "health: a node without corosync says that, and not
   CHECK(found() == Found{"corosync_disconnected @a"});
 }
 
+TEST_CASE_METHOD(ServedPair, "health: a node that has booted alone says so first", "[health]") {
+  lose(b);
+  view.quorate = false;
+  view.waiting_for_all = true;
+  CHECK_THAT(model().reasons.front().text, Catch::Contains("a has booted alone"));
+}
+
 }  // namespace duet

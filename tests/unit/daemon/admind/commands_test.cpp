@@ -104,6 +104,7 @@ TEST_CASE("commands: a new key for corosync is random and the same on both nodes
   REQUIRE_FALSE(pair.run(ChangeCorosync{{}, {}, true}).error);
   const std::string key = pair.server1.machine.files[FileKind::corosync_key];
   CHECK(key.size() == 256);
+  CHECK(pair.lines.text.contains("Sending a new corosync key"));
   CHECK(pair.server4.machine.files[FileKind::corosync_key] == key);
   REQUIRE_FALSE(pair.run(ChangeCorosync{{}, {}, true}).error);
   CHECK(pair.server1.machine.files[FileKind::corosync_key] != key);

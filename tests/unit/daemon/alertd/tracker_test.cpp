@@ -2,6 +2,9 @@
 // Which node reports what, and when.
 #include "daemon/alertd/tracker.hpp"
 
+#include <nlohmann/json.hpp>
+
+#include "core/model/reports/finding_codes.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/daemon/alertd/told.hpp"
 
@@ -26,6 +29,7 @@ struct Tracked {
       const News news = reachable ? tracker.see(now, view, told.events, std::exchange(reconnected, false))
                                   : tracker.miss(now, {view.now_unix_ms}, origin_of(view));
       for (const Notification& notification : news.each) each.push_back(notification.text);
+      if (!news.each.empty()) last = news.each.back();
       const auto summary = news.burst ? summarize(*news.burst, AlertDestination{}.kinds) : std::nullopt;
       if (summary) summaries.push_back(summary->text);
     }
@@ -42,6 +46,7 @@ struct Tracked {
   bool reconnected = true;
   Lines each;
   Lines summaries;
+  Notification last;
 };
 
 void lose_server1(ClusterView& view) {
@@ -183,6 +188,80 @@ TEST_CASE("tracker: it begins after the commit that has started it", "[alertd]")
   const News news = Tracker{}.see(Instant{1s}, tutorial_view(), told.events, true);
   REQUIRE(news.each.size() == 1);
   CHECK(news.each[0].text == "after on server1: started");
+}
+
+TEST_CASE("tracker: a new reason is reported beside a lasting warning, and a flapping one once", "[alertd]") {
+  Tracked node{server1};
+  node.view.effective.properties["stonith-enabled"] = "false";
+  node.run(10);
+  REQUIRE(node.each.size() == 1);
+  const auto fault_for = [&](int seconds, int pause) {
+    node.view.warnings = {{.code = Code::link_down, .text = "link 1 is down"}};
+    node.run(seconds);
+    node.view.warnings.clear();
+    node.run(pause);
+  };
+  fault_for(2, 10);
+  CHECK(node.each.size() == 1);
+  for (int flaps = 0; flaps < 20; ++flaps) {
+    fault_for(5, 5);
+    if (flaps == 10) node.restart();
+  }
+  REQUIRE(node.each.size() == 2);
+  CHECK(node.each.back() == "health is still WARNING; new: link 1 is down");
+  CHECK(node.summaries == node.each);
+  const auto reasons = nlohmann::json::parse(node.last.body).at("health").at("reasons");
+  CHECK(reasons.at(0).at("code").get<std::string>() == "link_down");
+  CHECK((reasons.at(0).at("new").get<bool>() && !reasons.at(1).at("new").get<bool>()));
+  node.run(60);
+  fault_for(5, 5);
+  CHECK(node.each.size() == 3);
+}
+
+TEST_CASE("tracker: other words for a reason are no news, and a step of a join only if it lasts", "[alertd]") {
+  Tracked node{server1};
+  for (int seconds = 0; seconds < 100; ++seconds) {
+    node.view.warnings = {{.code = Code::link_unstable, .text = "lost pings: " + std::to_string(seconds)},
+                          {.code = Code::alert_failing, .text = "alert a failed: " + std::to_string(seconds)}};
+    node.run(1);
+  }
+  node.view.warnings.push_back({.code = Code::node_joining, .node = "server4", .text = "server4 is joining"});
+  node.run(50);
+  CHECK(node.each.size() == 1);
+  node.run(20);
+  CHECK(node.each.size() == 2);
+  node.view.warnings.push_back({.code = Code::alert_failing, .text = "alert b failed: 1"});
+  node.run(5);
+  CHECK(node.each.size() == 3);
+}
+
+TEST_CASE("tracker: a reason that the coordinator cannot know is reported by its node, with its end", "[alertd]") {
+  Tracked node{server4};
+  node.view.warnings = {{.code = Code::corosync_not_scheduled, .node = "server4", .text = "corosync has stalled"}};
+  node.run(10);
+  node.view.warnings.clear();
+  node.run(10);
+  CHECK(node.each == Lines{"health is WARNING: corosync has stalled", "health is OK"});
+}
+
+TEST_CASE("tracker: each alert during a planned job says so", "[alertd]") {
+  Tracked node{server1};
+  node.view.job = PlannedJob{PlannedJob::Kind::reboot, "reboot of server4"};
+  node.told.start(server1, "VIP");
+  node.run(1);
+  CHECK(node.last.variables.at("desc") == "ok");
+  node.view.state.nodes[server4].membership = Membership::absent;
+  node.run(10);
+  const std::string remark = "; during the planned reboot of server4";
+  CHECK(node.each ==
+        Lines{"VIP on server1: started" + remark, "health is WARNING: server4 is offline: no failover" + remark});
+  CHECK(nlohmann::json::parse(node.last.body).at("planned_job").get<std::string>() == "reboot of server4");
+  CHECK_THAT(node.summaries.at(0), Catch::Contains(remark));
+  CHECK(node.summaries.at(0).find(remark) == node.summaries.at(0).rfind(remark));
+  node.view.job.reset();
+  node.view.state.nodes[server4].membership = Membership::joined;
+  node.run(10);
+  CHECK(node.each.back() == "health is OK");
 }
 
 }  // namespace duet::alertd

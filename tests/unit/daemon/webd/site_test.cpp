@@ -96,6 +96,23 @@ TEST_CASE("webd: the page has the rows of the compact status, and the records of
                  Contains("hagroup moved from server4 to server1: &#60;uplink&#62;"));
 }
 
+TEST_CASE("webd: the page claims nothing for what is not managed, and counts it", "[webd]") {
+  CHECK_THAT(Visited{"maintenance-mode"}.get("/"),
+             Contains("may be down unnoticed") && !Contains("No service is down"));
+  Visited visited{"healthy"};
+  visited.view.effective.primitives.back().meta["is-managed"] = "false";
+  cli::test::stop_everywhere(visited.view, "haproxy");
+  visited.update();
+  CHECK_THAT(visited.get("/"), Contains("Resources running</dt><dd>1 <small>of 2</small>"));
+}
+
+TEST_CASE("webd: the page counts the incidents that it leaves out", "[webd]") {
+  Visited visited{"healthy"};
+  for (int minutes = 11; minutes > 0; --minutes) visited.add_failover(minutes * std::int64_t{60'000});
+  visited.update();
+  CHECK_THAT(visited.get("/"), Contains("3 older incidents: <code>duet events --incidents</code>"));
+}
+
 TEST_CASE("webd: each disk of sbd is in the metrics, the JSON and the page", "[webd]") {
   Visited visited{"healthy"};
   Fitness& fitness = visited.view.state.nodes[server1].fitness;

@@ -208,12 +208,13 @@ TEST_CASE("roll-out: a doubt about new content for a service that serves ends it
   CHECK((first.steps.unfinished().empty() && last.steps.unfinished().empty()));
 }
 
-TEST_CASE("roll-out: the state of the files continues another program's sentence", "[admind][rollout]") {
+TEST_CASE("roll-out: the state of the files stands apart from another program's sentence", "[admind][rollout]") {
   duet::test::skip_unless_root();
   Hosts pair;
   pair.hosts["a"].fault = "check";
   const SetupResult result = admind::roll_out(pair, pair.lines, {"app", "new", "a", "b"});
-  CHECK(result.error.value().why == "it is not active; both nodes have their old file");
+  CHECK(result.error.value().why == "it is not active.");
+  CHECK(result.error.value().what.ends_with("; both nodes have their old file"));
 }
 
 TEST_CASE("roll-out: a reply without digests ends it before any change", "[admind][rollout]") {
