@@ -7,6 +7,7 @@
 #include "core/base/duration_text.hpp"
 #include "core/base/format.hpp"
 #include "core/model/config/ties.hpp"
+#include "core/model/state/readiness.hpp"
 
 namespace duet::policy {
 
@@ -79,16 +80,14 @@ Chain returning_with(const Board& board, const Chain& chain, std::size_t from, s
 }
 
 /// A file of these resources, or of a clone beside them, that `from` has rolled out and the other node still lacks.
-const RolledOutFile* owed_file(const Board& board, const Chain& resources, std::size_t from) {
-  const auto& report = board.picture.input.state.node(board.picture.nodes[from].id).fitness.readiness;
-  if (!report) return nullptr;
-  for (const RolledOutFile& file : report->rolled_out) {
-    if (file.lag == Lag::none) continue;
-    const auto tied = related_primitives(board.picture.input.config, {file.resource});
-    if (std::ranges::any_of(resources, [&](std::size_t i) { return tied.contains(board.resource(i).id()); }))
-      return &file;
-  }
-  return nullptr;
+std::optional<RolledOutFile> owed_file(const Board& board, const Chain& resources, std::size_t from) {
+  const std::vector<RolledOutFile> files = owed_files(board.picture.input.state.node(board.picture.nodes[from].id));
+  if (files.empty()) return std::nullopt;
+  std::vector<ObjectId> ids;
+  for (const std::size_t i : resources) ids.push_back(board.resource(i).id());
+  const auto tied = related_primitives(board.picture.input.config, ids);
+  const auto found = std::ranges::find_if(files, [&](const auto& file) { return tied.contains(file.resource); });
+  return found == files.end() ? std::nullopt : std::optional{*found};
 }
 
 }  // namespace
@@ -100,7 +99,7 @@ std::optional<Choice> failback_wait(const Board& board, const Chain& chain, std:
   if (first.clone || !board.facts.at(chain.front(), from).occupies()) return std::nullopt;
   const Chain returning = returning_with(board, chain, from, to);
   if (returning.empty()) return std::nullopt;
-  if (const RolledOutFile* file = owed_file(board, returning, from); file && is_failback(board, chain, from, to)) {
+  if (const auto file = owed_file(board, returning, from); file && is_failback(board, chain, from, to)) {
     return Choice{
         from,
         {Reason::stays_for_now, formatted("it would move to {}, but that node is behind with the roll-out of {}",

@@ -208,7 +208,8 @@ Notification health_notification(const Origin& origin, std::int64_t unix_ms, std
   Body listed = Body::array();
   for (const auto& [reason, is_new] : reasons | std::views::take(health_reasons_max)) {
     listed.push_back({{"text", reason.text}, {"next", reason.fix}, {"code", to_string(reason.code)}, {"new", is_new}});
-    add_detail(made.details, reason.fix.empty() ? std::string{reason.text} : formatted("{} ({})", reason.text, reason.fix));
+    add_detail(made.details,
+               reason.fix.empty() ? std::string{reason.text} : formatted("{} ({})", reason.text, reason.fix));
   }
   if (reasons.size() > listed.size())
     add_detail(made.details, formatted("{} more reasons (duet why health)", reasons.size() - listed.size()));

@@ -197,6 +197,15 @@ bool endpoints_collide(std::string_view one, std::string_view other) {
   return one.substr(end) == other.substr(other_end) && (host_covers(host, other_host) || host_covers(other_host, host));
 }
 
+std::vector<RolledOutFile> owed_files(const NodeState& node) {
+  std::vector<RolledOutFile> files;
+  if (!node.fitness.readiness) return files;
+  for (const RolledOutFile& file : node.fitness.readiness->rolled_out) {
+    if (file.lag != Lag::none) files.push_back(file);
+  }
+  return files;
+}
+
 std::vector<FileDigest> differing_files(const Readiness& one, const Readiness& other) {
   const auto compared = [](const Readiness& report) {
     std::vector<FileDigest> files = report.files;

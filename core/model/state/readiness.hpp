@@ -69,6 +69,9 @@ struct ReadinessSubject {
 /// The listed and the rolled-out files that both reports have, with different content.
 [[nodiscard]] std::vector<FileDigest> differing_files(const Readiness& one, const Readiness& other);
 
+/// The files that `node` has rolled out alone, and that the other node still lacks.
+[[nodiscard]] std::vector<RolledOutFile> owed_files(const NodeState& node);
+
 /// Of an entry of Readiness::tests: "the configuration of web is not tested, because ..."
 [[nodiscard]] std::string verdict_text(const ServiceNote& test);
 /// Of a stateless unit: "its takeover waits for the fencing: systemd would also start ..."

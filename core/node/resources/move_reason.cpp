@@ -185,7 +185,8 @@ MoveReason reason_of_pending(const ClusterConfig& config, const ClusterState& st
                              const std::string& why, const ClusterEvent* trigger) {
   constexpr auto rule = CauseFact::Kind::rule;
   if (state.node(node).leaving)
-    return MoveReason::of(MoveCause::reboot, {{.kind = rule, .words = config.node_name(node) + " is leaving the cluster"}});
+    return MoveReason::of(MoveCause::reboot,
+                          {{.kind = rule, .words = config.node_name(node) + " is leaving the cluster"}});
   if (const auto command = command_in(trigger)) return MoveReason::of(MoveCause::command, {*command});
   return MoveReason::of(MoveCause::rule, {{.kind = rule, .quotation = why}});
 }

@@ -7,6 +7,7 @@
 #include "core/base/limits.hpp"
 #include "core/model/config/clone.hpp"
 #include "core/model/options/service_check.hpp"
+#include "core/model/state/readiness.hpp"
 #include "core/policy/crash_loop.hpp"
 #include "core/policy/failure.hpp"
 #include "core/policy/role_results.hpp"
@@ -22,15 +23,6 @@ constexpr Duration resend_after = 5s;
 bool is_banned_by_failure(const ResourceOnNode& place, const ResourceOptions& options) {
   return has_reached_threshold(options, place) || place.hard_ban || place.unavailable ||
          std::ranges::contains(place.failures, Action::start, &FailureRecord::action);
-}
-
-std::set<ObjectId> resources_with_owed_files(const NodeState& node) {
-  std::set<ObjectId> ids;
-  if (!node.fitness.readiness) return ids;
-  for (const RolledOutFile& file : node.fitness.readiness->rolled_out) {
-    if (file.lag != Lag::none) ids.insert(file.resource);
-  }
-  return ids;
 }
 
 }  // namespace
@@ -109,10 +101,10 @@ void RetryTimers::poll() {
   }
   // A start that has failed for want of a rolled-out file is tried again once that has arrived.
   const auto peer = config_.peer();
-  const std::set<ObjectId> behind = peer ? resources_with_owed_files(state_.node(*peer)) : std::set<ObjectId>{};
-  for (const ObjectId& id : behind) network_is_back(id);
+  const auto owed = peer ? owed_files(state_.node(*peer)) : std::vector<RolledOutFile>{};
+  for (const RolledOutFile& file : owed) network_is_back(file.resource);
   std::erase_if(network_back_, [&](const auto& hint) {
-    if (behind.contains(hint.first)) return false;
+    if (std::ranges::contains(owed, hint.first, &RolledOutFile::resource)) return false;
     const ResourceOnNode* on = state_.find(hint.first, self());
     const Primitive* primitive = config_.primitive(hint.first);
     if (on == nullptr || primitive == nullptr || now() > hint.second) return true;

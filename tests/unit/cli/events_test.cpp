@@ -247,13 +247,14 @@ TEST_CASE("events: --incident prints one whole, with the steps of both nodes", "
   const std::string text = duet(daemon, GENERATE("events --incident=1", "events --incident=@1789999996")).out;
   for (const char* words : {"Cause:   fencing: server1 was lost\n", "and 129 more",
                             "Delayed by 6 failed fencings, 1 failed start, a wait of 2.000s for an administrator",
-                            "For 3.395s of that time", "as seen by server1, the node that was lost:",
-                            "as seen by server4:", "as the peer has it"})
+                            "For 3.395s of that time",
+                            "as seen by server1, the node that was lost:", "as seen by server4:", "as the peer has it"})
     CHECK_THAT(text, Contains(words));
   CHECK_THAT(duet(daemon, "events --incident=1 --output-format=json").out, Contains("as the peer has it"));
   refusal = Error{Errc::timeout, "it does not answer", "", ""};
   CHECK_THAT(duet(daemon, "events --incident=1").out, Contains("No steps of server4: it does not answer"));
-  for (const char* which : {"0", "2", "10s"}) CHECK(duet(daemon, std::string{"events --incident="} + which).code == 105);
+  for (const char* which : {"0", "2", "10s"})
+    CHECK(duet(daemon, std::string{"events --incident="} + which).code == 105);
   for (const char* wrong : {"soon", "1 -n 3", "1 --incidents"})
     CHECK(duet(daemon, std::string{"events --incident="} + wrong).code == 64);
 }

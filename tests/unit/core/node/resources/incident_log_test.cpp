@@ -402,8 +402,9 @@ TEST_CASE_METHOD(Moving, "incidents: a stop of the whole cluster is none", "[nod
 }
 
 TEST_CASE_METHOD(Moving, "incidents: a disable or a delete is none, and a restart is one", "[node]") {
-  const Attributes held{{"target-role", "stopped"},
-                        {temporary_stop_name, StopOwner{other, RecordAuthor::of(other, BootId{node(other).boot}).boot, 7, ""}.text()}};
+  const Attributes held{
+      {"target-role", "stopped"},
+      {temporary_stop_name, StopOwner{other, RecordAuthor::of(other, BootId{node(other).boot}).boot, 7, ""}.text()}};
   node(other).processes.insert(7);
   SECTION("a disable, also for what needs the resource") {
     change({UpdateResource{"hagroup", {}, {{"target-role", "Stopped"}}, {}}});

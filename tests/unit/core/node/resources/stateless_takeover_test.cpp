@@ -246,7 +246,8 @@ TEST_CASE_METHOD(StatelessBesideClone, "stateless: an address moves beside a clo
   CHECK(changes(active) == Calls{"stop ip"});
 }
 
-TEST_CASE_METHOD(StatelessPair, "stateless: a takeover follows from the loss, and a cut-off node takes it back", "[node]") {
+TEST_CASE_METHOD(StatelessPair, "stateless: a takeover follows from the loss, and a cut-off node takes it back",
+                 "[node]") {
   node(other).hears_neighbours = false;
   split(other, 8s);
   node(other).up = false;
