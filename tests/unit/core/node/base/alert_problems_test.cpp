@@ -10,8 +10,8 @@ using namespace duet::test;
 TEST_CASE("alert problems: both nodes show them, until they end or their node is gone", "[node]") {
   Serving pair;
   const auto warnings = [&](NodeId node) { return warning_texts(pair.node(node).core->view(pair.now, {})); };
-  const std::vector<Sentence> problems{"alert a fails"};
-  pair.step(n1, AlertsReported{problems});
+  const std::vector<std::string> problems{"alert a fails"};
+  pair.step(n1, AlertsReported{{vouched(problems.front())}});
   pair.advance(2s);
   CHECK(warnings(n1) == problems);
   CHECK(warnings(n4) == problems);
