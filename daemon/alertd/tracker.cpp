@@ -3,6 +3,7 @@
 #include "daemon/alertd/tracker.hpp"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "core/base/format.hpp"
@@ -44,13 +45,17 @@ bool is_at_rest(const ClusterView& view) {
   return true;
 }
 
-/// The same for as long as the fault lasts, whatever ages and counts its text has. A code that stands for many faults
-/// names each before the first colon.
-std::string key_of_reason(const Finding& reason) {
-  Finding reworded = reason;
-  reworded.text += '.';
-  const std::string fault = reason.repeats(reworded) ? "" : reason.text.substr(0, reason.text.find(": "));
-  return formatted("{}|{}|{}|{}|{}", to_string(reason.code), reason.subject, reason.node, reason.part, fault);
+/// A key for each reason that stays the same while the fault lasts, whatever ages and counts its text has. Reasons that
+/// differ only in their text, such as two failing alerts, are numbered.
+std::vector<std::string> keys_of_reasons(const std::vector<Finding>& reasons) {
+  std::map<std::string, int> seen;
+  std::vector<std::string> keys;
+  keys.reserve(reasons.size());
+  for (const Finding& reason : reasons) {
+    const std::string kind = formatted("{}|{}|{}|{}", to_string(reason.code), reason.subject, reason.node, reason.part);
+    keys.push_back(formatted("{}|{}", kind, ++seen[kind]));
+  }
+  return keys;
 }
 
 const ClusterEvent* find_event(const std::vector<ClusterEvent>& history, std::uint64_t number) {
@@ -180,8 +185,8 @@ bool Tracker::has_new_reason(Health health, const std::vector<Finding>& reasons)
     gone_since_[key] = were_gone.contains(key) ? were_gone.at(key) : now_;
   bool is_due = false;
   awaits_reason_ = false;
-  for (const Finding& reason : reasons) {
-    const std::string key = key_of_reason(reason);
+  const std::vector<std::string> keys = keys_of_reasons(reasons);
+  for (const auto& [reason, key] : std::views::zip(reasons, keys)) {
     gone_since_.erase(key);
     if (progress_.reasons.contains(key)) continue;
     const Instant since = new_since_[key] = were_new.contains(key) ? were_new.at(key) : now_;
@@ -198,9 +203,10 @@ bool Tracker::has_new_reason(Health health, const std::vector<Finding>& reasons)
 void Tracker::compare_health(WallTime wall, Health health, const std::vector<Finding>& reasons) {
   const std::string state{to_string(health)};
   const bool unknown = health == Health::unknown;
+  const std::vector<std::string> keys = keys_of_reasons(reasons);
   if (progress_.health.empty()) {
     progress_.health = state;
-    for (const Finding& reason : reasons) progress_.reasons.insert(key_of_reason(reason));
+    progress_.reasons.insert(keys.begin(), keys.end());
   }
   // The report of a new state has the new reasons too.
   const bool is_reason_due = has_new_reason(health, reasons) && state == progress_.health;
@@ -209,8 +215,8 @@ void Tracker::compare_health(WallTime wall, Health health, const std::vector<Fin
   awaits_reason_ = false;
   std::vector<HealthReason> told;
   bool is_local = false;
-  for (const Finding& reason : reasons) {
-    told.push_back({reason, progress_.reasons.insert(key_of_reason(reason)).second});
+  for (const auto& [reason, key] : std::views::zip(reasons, keys)) {
+    told.push_back({reason, progress_.reasons.insert(key).second});
     is_local = is_local || (told.back().is_new && is_known_to_one_node(reason));
   }
   if (health == Health::ok) progress_.reasons.clear();
