@@ -55,6 +55,7 @@ def _wait_told(c, name, call):
 
 
 def test_imported_files_run(c):
+    """The commands that two nodes' files become place the addresses and call the scripts as keepalived would."""
     c.ready("server1")
     for (name, node), priority in zip(c.nodes.items(), (150, 100)):
         c.sh("server1", f"mkdir -p /root/{name}/conf.d")
