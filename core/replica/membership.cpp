@@ -320,7 +320,7 @@ void apply_join_report(ClusterState& state, NodeId id, const JoinReport& report)
     if (op.action == Action::migrate_to) expect_migration(state, found->second, id);
     // A probe may have looked before the node was away: the one of the join follows it.
     if (op.begun && !op.outcome && op.id.valid() && op.action != Action::probe) {
-      on.pending = PendingOp{op.id, op.action, "begun before duetd was restarted"};
+      on.pending = PendingOp{op.id, op.action, worded("begun before duetd was restarted")};
       on.may_run = MayRun{node.incarnation.boot, op.id};
     }
   }

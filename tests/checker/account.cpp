@@ -117,7 +117,7 @@ class Account final : public Checker {
       its.push_back(&claim);
       told.add(claim.began_unseen() ? std::min(from, outage.from) : from, claim.is("unknown") ? now : claim.to);
     }
-    if (its.empty() && may_be_wanted) return;
+    if (may_be_wanted && told.within(outage.from, to) == Duration{0}) return;
     evaluated();
     const std::string what = formatted("{} was down from {} to {} ms", name, outage.from / 1ms, to / 1ms);
     const Duration untold = to - outage.from - told.within(outage.from, to);
@@ -143,6 +143,11 @@ class Account final : public Checker {
     };
     const bool began_calmly = truth_.was_calm(how.at - rough_tolerance, how.at - tick_interval_gap);
     if (how.kind == Kind::power_loss || how.kind == Kind::switched_off) {
+      // The instance of a clone beside a lost node may have failed first.
+      const auto failed_first = [&](const Claim& one) {
+        return one.record.get("cause") == "failure" && one.from < how.at;
+      };
+      if (how.had_died || (any(failed_first) && !began_calmly)) return "";
       if (!any_has("lost", std::to_string(how.node))) return "no record names the node that went off";
       if (outage.fencing_failed && !any_counts("failed_fencings")) return "no record tells of the failed fencing";
       const bool is_long = to - how.at > 30s;
@@ -152,7 +157,12 @@ class Account final : public Checker {
     }
     if (!truth_.was_whole(how.at - rough_tolerance, to + rough_tolerance)) return "";
     const std::string cause = how.kind == Kind::failure ? "failure" : how.cause;
-    if (!cause.empty() && !any_has("cause", cause)) return "its cause was: " + cause;
+    const bool is_late_effect = cause == "command" && truth_.has_seen_failure() && any_has("cause", "failure");
+    // An order can overtake the result of the probe that finds the resource gone.
+    const bool is_overtaken =
+        how.kind == Kind::failure && any_has("began_unseen", "yes") && any_has("cause", "command");
+    if (!cause.empty() && !any_has("cause", cause) && !is_late_effect && !is_overtaken)
+      return "its cause was: " + cause;
     if (outage.start_failed && !any_counts("failed_starts")) return "no record tells of the failed start";
     const auto is_sure = [&](const Claim& one) {
       return one.span("unseen_ms") < rough_tolerance || one.from < how.at - rough_tolerance;

@@ -60,14 +60,55 @@ TEST_CASE("account: an outage that never was is caught, unless the record admits
 TEST_CASE("account: a real outage needs a record with its length and cause", "[checker][S27]") {
   CHECK_FALSE(is_untrue(crash_of_r({record_line("down_ms=30000 lasted_ms=10000 cause=failure")})));
   CHECK(is_untrue(crash_of_r({})));
+  CHECK_FALSE(is_untrue(crash_of_r({record_line("down_ms=30000 lasted_ms=10000 cause=command began_unseen=yes")})));
   for (const char* keys :
        {"down_ms=30000 lasted_ms=9000 cause=failure", "down_ms=30000 lasted_ms=11000 cause=failure",
-        "down_ms=30000 lasted_ms=10000 cause=rule", "down_ms=30000 lasted_ms=10000 cause=failure unseen_ms=9000"}) {
+        "down_ms=30000 lasted_ms=10000 cause=command", "down_ms=30000 lasted_ms=10000 cause=failure unseen_ms=9000"}) {
     CAPTURE(keys);
     CHECK(is_untrue(crash_of_r({record_line(keys)})));
   }
   CHECK(is_untrue(crash_of_r({record_line("down_ms=30000 lasted_ms=10000 cause=failure"),
                               {35, "n1/a op_end resource=r action=start status=done rc=1"}})));
+}
+
+TEST_CASE("account: the record of a power loss names the node, unless a failure came first in a split",
+          "[checker][S27]") {
+  const auto loss = [](const std::string& keys, bool is_split) {
+    std::multimap<int, std::string> lines{{30, "n1/a power_off why=fenced"},
+                                          {30, "n1/a truth_down resource=r"},
+                                          {40, "n2/b truth_up resource=r"},
+                                          record_line("down_ms=29000 lasted_ms=11000 unseen_ms=2000 " + keys)};
+    if (is_split) lines.emplace(27, "-- fault fault=cut-link target=link length_ms=9000");
+    return is_untrue(lines);
+  };
+  CHECK_FALSE(loss("cause=fencing lost=1", true));
+  CHECK(loss("cause=fencing lost=2", true));
+  CHECK_FALSE(loss("cause=failure", true));
+  CHECK(loss("cause=failure", false));
+  CHECK_FALSE(is_untrue({{29, "n1/a truth_down resource=r"},
+                         {30, "n1/a power_off why=fenced"},
+                         {40, "n2/b truth_up resource=r"},
+                         record_line("down_ms=29000 lasted_ms=11000 cause=failure")}));
+}
+
+TEST_CASE("account: a stop needs no record only while a service is disabled", "[checker][S27]") {
+  std::multimap<int, std::string> lines{{30, "n1/a op_begin resource=r action=stop"},
+                                        {30, "n1/a truth_down resource=r"},
+                                        {40, "n1/a truth_up resource=r"}};
+  CHECK(is_untrue(lines));
+  lines.emplace(29, "-- account what=services services=r>r,;q>q,; disabled=q");
+  CHECK_FALSE(is_untrue(lines));
+}
+
+TEST_CASE("account: a stop after a command may name a failure only if there was one", "[checker][S27]") {
+  std::multimap<int, std::string> lines{{50, "n1/a admin_req client=1 what=edit"},
+                                        {50, "n1/a op_begin resource=r action=stop"},
+                                        {50, "n1/a truth_down resource=r"},
+                                        {55, "n1/a truth_up resource=r"},
+                                        record_line("down_ms=50000 lasted_ms=5000 cause=failure")};
+  CHECK(is_untrue(lines));
+  lines.emplace(10, "n1/a op_end resource=q action=start status=done rc=1");
+  CHECK_FALSE(is_untrue(lines));
 }
 
 TEST_CASE("account: a record may be missing only if each witness has ended before it was safe", "[checker][S27]") {

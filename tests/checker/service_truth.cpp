@@ -47,7 +47,9 @@ void ServiceTruth::on(Duration now, const TraceEvent& event) {
       return on_tick(now, node);
     case TraceKind::account:
       if (event.get("what") == "services") define(now, event);
-      if (event.get("what") == "rest") misled_since_.reset();
+      if (event.get("what") != "rest") return;
+      misled_since_.reset();
+      has_seen_failure_ = false;
       return;
     case TraceKind::fault:
       return on_fault(now, event);
@@ -68,8 +70,9 @@ void ServiceTruth::on(Duration now, const TraceEvent& event) {
     }
     case TraceKind::fence_done:
       for (TrueService& service : services_ | std::views::values) {
-        if (event.get("result") == "failed" && !service.outages.empty() && !service.outages.back().to)
-          service.outages.back().fencing_failed = true;
+        if (event.get("result") != "failed" || service.outages.empty() || service.outages.back().to) continue;
+        TrueOutage& outage = service.outages.back();
+        outage.fencing_failed = outage.fencing_failed || outage.beginning.boot == event.get("target_boot");
       }
       return;
     case TraceKind::proc_start:
@@ -87,7 +90,7 @@ void ServiceTruth::on(Duration now, const TraceEvent& event) {
       const bool is_ordered = event.get("why").starts_with("fenced") || event.get("why") == "shutdown";
       dismiss_witness(now, node);
       std::erase_if(trusted_, [node](const Place& place) { return place.second == node; });
-      return refresh(now, {is_ordered ? OutageKind::switched_off : OutageKind::power_loss, node, now});
+      return refresh(now, {is_ordered ? OutageKind::switched_off : OutageKind::power_loss, node, now, "", event.boot});
     }
     case TraceKind::pause:
       dismiss_witness(now, node);
@@ -166,6 +169,7 @@ void ServiceTruth::on_fault(Duration now, const TraceEvent& event) {
 void ServiceTruth::on_stimulus(Duration now, std::string_view cause) {
   if (cause != stimulus_) other_stimulus_at_ = stimulus_at_;
   stimulus_ = cause;
+  has_seen_failure_ = has_seen_failure_ || cause == "failure";
   stimulus_at_ = now;
 }
 
@@ -206,7 +210,10 @@ void ServiceTruth::dismiss_witness(Duration now, NodeNumber node) {
   for (TrueService& service : services_ | std::views::values) {
     service.witnesses.reset(node);
     for (TrueOutage& outage : service.outages) {
-      if (!outage.to || now < *outage.to + record_is_safe_after) outage.witnesses.reset(node);
+      // If the service is back on a peer that it has not met since, it cannot know the end.
+      const bool is_apart = outage.to && ticked_.at(node) < *outage.to && !service.members.empty() &&
+                            model_.is_up(service.members.front(), 3 - node);
+      if (!outage.to || now < *outage.to + record_is_safe_after || is_apart) outage.witnesses.reset(node);
     }
   }
 }
@@ -233,7 +240,8 @@ void ServiceTruth::refresh(Duration now, const TrueOutage::Beginning& last, True
   }
   if (service.sound_since && !is_sound) service.sound.add(*std::exchange(service.sound_since, std::nullopt), now);
   if (is_sound) service.sound_since = service.sound_since.value_or(now);
-  service.doubted = is_believed ? std::nullopt : std::optional{service.doubted.value_or(last)};
+  if (is_believed) service.doubted.reset();
+  if (!is_believed && !service.doubted) service.doubted.emplace(last).had_died = !runs;
   const bool is_out = !runs && !is_believed;
   if (!service.outages.empty() && !service.outages.back().to) {
     if (!is_out) service.outages.back().to = now;

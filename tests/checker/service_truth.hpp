@@ -34,14 +34,16 @@ struct TrueOutage {
     NodeNumber node = 0;
     Duration at{0};
     std::string cause = {};  ///< of a stop: the only thing that has happened just before; may be empty
+    std::string boot = {};   ///< that went off
+    bool had_died = false;   ///< it ran nowhere even then
   };
   Beginning beginning;
   Duration from{0};
   std::optional<Duration> to = {};
   std::bitset<3> witnesses = {};  ///< by number: the duetd that had seen it serve, and has run without a pause since
   bool start_failed = false;
-  bool has_failure = false;  ///< of any operation
-  bool fencing_failed = false;
+  bool has_failure = false;     ///< of any operation
+  bool fencing_failed = false;  ///< of the boot that went off
 };
 
 struct TrueService {
@@ -73,6 +75,8 @@ class ServiceTruth {
   }
   /// A running node counted as off, or the nodes had different services.
   [[nodiscard]] bool was_misled(Duration from, Duration to) const { return misled_.touches(from, to); }
+  /// Since the last rest. The ban that follows a failure can take effect at a later command.
+  [[nodiscard]] bool has_seen_failure() const { return has_seen_failure_; }
   /// An administrator had disabled a service, which stops those that need it too.
   [[nodiscard]] bool was_any_disabled(Duration from, Duration to) const;
 
@@ -96,6 +100,7 @@ class ServiceTruth {
   Spans misled_;
   std::optional<Duration> misled_since_;
   Duration closed_{0};
+  bool has_seen_failure_ = false;
   std::string stimulus_;  ///< the cause that the last fault, request or failure would have
   Duration stimulus_at_{0};
   Duration other_stimulus_at_{0};

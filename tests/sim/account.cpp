@@ -7,9 +7,11 @@
 #include <ranges>
 
 #include "core/base/format.hpp"
+#include "core/base/invariant.hpp"
 #include "core/model/config/clone.hpp"
 #include "core/model/config/members.hpp"
 #include "status/incidents.hpp"
+#include "tests/sim/reader_check.hpp"
 #include "tests/sim/world.hpp"
 
 namespace duet::sim {
@@ -39,6 +41,17 @@ std::optional<std::vector<std::string>> stored_incidents(World& world, int index
   return entries;
 }
 
+/// Aborts if a reader's cause would lack words of Duet, or have the simulated agent's.
+void judge_for_readers(const OutageRecord& outage) {
+  const auto hide = [](std::string_view quoted) {
+    const bool is_of_agent = quoted.contains(agent_complaint()) || quoted.contains("...");
+    if (!is_of_agent) invariant_failed(formatted("readers miss: {}", quoted).c_str(), __FILE__, __LINE__);
+    return std::string{};
+  };
+  const std::string shown = outage_text(retold(outage, {hide, [](std::string_view) { return std::string{}; }}));
+  if (shown.contains(agent_complaint())) invariant_failed(("readers get: " + shown).c_str(), __FILE__, __LINE__);
+}
+
 }  // namespace
 
 void trace_services(World& world, const ClusterConfig& config) {
@@ -66,6 +79,7 @@ void trace_services(World& world, const ClusterConfig& config) {
 }
 
 void trace_outage(World& world, NodeId teller, const OutageRecord& outage) {
+  judge_for_readers(outage);
   if (outage.service.empty() || outage.down_ms < World::first_wall_ms) return;
   constexpr std::array states{"down", "served", "stopped", "unknown"};
   const auto text = [](auto number) { return std::to_string(number); };

@@ -53,7 +53,8 @@ void Recorder::add_to_hashes(Duration now, const TraceEvent& event) {
   behaviour_.add(static_cast<std::uint64_t>(now.count()));
   behaviour_.add(static_cast<std::uint64_t>(event.kind) << 32U | event.node);
   for (const auto& [key, value] : event.text) {
-    if (key != "hash" && key != "previous_hash") behaviour_.add(value);
+    // Wall times match one record of an outage with another, and so have a part in the number of events.
+    if (key != "hash" && key != "previous_hash" && key != "events") behaviour_.add(value);
   }
 }
 

@@ -80,7 +80,7 @@ void Pair::break_resource(int node, const ObjectId& resource, const std::string&
   announce("resource-dies", plan_name(node));
   world_.node(node).exec()->stop_behind_the_back(resource);
   sim::ExecClient& duetd = *world_.node(node).duetd();
-  duetd.exec_reply(ResourceHint{resource, symptom}, 5ms);
+  duetd.exec_reply(ResourceHint{resource, vouched(symptom)}, 5ms);
 }
 
 void Pair::cut_power(int node) {

@@ -179,7 +179,8 @@ void IncidentLog::follow_loss(NodeId peer) {
     if (!track.open || !track.open->is_of_loss || !loss_origin_) continue;
     // An outage that had begun before joins the failover once that is certain, and keeps its own beginning.
     Open& open = *track.open;
-    if (!is_down && open.origin.began != loss_origin_->began) continue;
+    // One that an earlier loss has begun stays with that.
+    if (open.origin.began != loss_origin_->began && (!is_down || open.record.loss)) continue;
     open.origin = *loss_origin_;
     open.record.began_ms = open.origin.began_ms;
     open.record.cause = open.origin.cause;
@@ -208,6 +209,11 @@ bool IncidentLog::may_run_on(const ObjectId& service, NodeId node) const {
 void IncidentLog::add_lost_services(NodeId peer, bool is_down) {
   // A node that is fenced while it answers serves until the power goes.
   const Instant off = std::max(loss_->power_off_sent.value_or(now()), peer_.last_heard(peer).value_or(Instant{}));
+  // A host's notice can come late. The next heartbeat of a member would have come in time.
+  if (loss_->silent_since && !loss_origin_ && !peer_.absent_since()) {
+    const Instant missed = peer_.last_heard(peer).value_or(now()) + heartbeat_overdue;
+    loss_->silent_since = std::min(*loss_->silent_since, missed);
+  }
   const Instant since = loss_->silent_since.value_or(std::min(off, now()));
   if (!loss_origin_) {
     const NodeLoss& loss = loss_->record;
@@ -228,10 +234,9 @@ void IncidentLog::add_lost_services(NodeId peer, bool is_down) {
     track.node = peer;
     begin(service, track, *loss_origin_, since);
     track.open->is_of_loss = true;
-    if (loss_->silent_since) continue;
-    // Its duetd may have left long ago, and then nobody has seen its machine go.
+    // Nobody has seen the machine go if its duetd had left before, or if this node was without corosync.
     OutageRecord& outage = track.open->record;
-    outage.began_unseen = outage.began_unseen || !loss_->power_off_sent;
+    outage.began_unseen = outage.began_unseen || (!loss_->silent_since && !loss_->power_off_sent);
     const Instant heard = std::max(peer_.last_heard(peer).value_or(since), track.restored);
     if (since - heard > heartbeat_overdue) outage.earlier_ms = span_ms(heard, since);
   }
@@ -248,7 +253,8 @@ void IncidentLog::end_loss() {
     if (!has_returned && loss.record.end != NodeLoss::End::assumed) track.takeover.reset();
     if (!track.open || !std::exchange(track.open->is_of_loss, false)) continue;
     Open& open = *track.open;
-    has_services = has_services || open.record.loss.has_value();
+    const bool is_its_own = open.record.loss && origin && open.origin.began == origin->began;
+    has_services = has_services || is_its_own;
     if (!has_returned) {
       // A service that was already leaving keeps its reason, and the node's end is added to it.
       const bool was_leaving = open.record.move && open.record.from == loss.record.node;
@@ -258,7 +264,7 @@ void IncidentLog::end_loss() {
       open.origin.trigger = events_.trigger_of(services_->at(service).front().primitive.id);
       note(track);  // no other duetd knows of this outage
     } else if (!loss.silent_since || open.since < *loss.silent_since) {
-      open.record.loss.reset();
+      if (is_its_own) open.record.loss.reset();
     } else {
       open.heard_again = loss.heard_again.value_or(now());
       if (was_own_stall) track.open.reset();
@@ -349,7 +355,8 @@ void IncidentLog::count_unseen(const Members& members, Open& open) const {
     return std::ranges::any_of(members, [&](const ServiceMember& member) {
       // What has failed may still run, and serve, until it is stopped.
       const ResourceOnNode* on = state_.find(member.primitive.id, node.id);
-      const bool may_serve = on != nullptr && on->activity == Activity::failed && !on->pending;
+      const bool may_serve =
+          on != nullptr && !on->pending && (on->activity == Activity::failed || on->promotion == Promotion::failed);
       return state_of(member, node.id) >= MemberState::mute && !may_serve;
     });
   };
@@ -421,11 +428,7 @@ void IncidentLog::look_for_outage(const ObjectId& service, const Members& member
       track = {.restored = track.restored, .is_resting = true};
       return;
     }
-    auto shared = state == MemberState::down ? shared_origin(id, track) : std::nullopt;
-    // The command that has made a probe find a stopped resource may have moved an unrelated one.
-    if (is_ordered && shared && shared->cause.has(Fact::found_stopped) &&
-        !related_primitives(config_.effective(), {id}).contains(shared->cause.facts.front().resource))
-      shared.reset();
+    const auto shared = state == MemberState::down ? shared_origin(id, track) : std::nullopt;
     last_origin_ = shared ? *shared : new_origin(member, state, track, is_ordered ? order : nullptr);
     begin(service, track, *last_origin_, shared ? now() : last_origin_->began);
     Open& open = *track.open;
@@ -434,7 +437,8 @@ void IncidentLog::look_for_outage(const ObjectId& service, const Members& member
     if (open.is_ordered) open.record.began_unseen = false;
     open.unseen = {};  // the time that it takes to notice a failure is certain
     if (now() - deafness_.until <= heartbeat_overdue)
-      open.record.earlier_ms = span_ms(std::max(deafness_.from, track.restored), open.since);
+      open.record.earlier_ms =
+          span_ms(std::max({deafness_.from, track.restored, started_.value_or(now())}), open.since);
     return count_unseen(members, open);
   }
 }
@@ -491,12 +495,28 @@ void IncidentLog::follow_unfinished(const ObjectId& service, const Members& memb
 /// The incident of another service, if the same event has made this resource stop.
 std::optional<IncidentLog::Origin> IncidentLog::shared_origin(const ObjectId& id, const Track& track) const {
   const std::uint64_t trigger = events_.trigger_of(id);
-  if (trigger == 0) return std::nullopt;
+  const ResourceOnNode* on = state_.find(id, *track.node);
+  const bool is_stopping = on != nullptr && on->pending;
+  const auto is_related = [&](const Origin& origin) {
+    return !origin.cause.facts.empty() &&
+           related_primitives(config_.effective(), {id}).contains(origin.cause.facts.front().resource);
+  };
+  // One command can move a service, and make a probe find an unrelated one stopped.
+  const auto fits = [&](const Origin& origin) {
+    if (origin.trigger != trigger || trigger == 0) return false;
+    if (!is_stopping) return origin.cause.cause == MoveCause::failure;
+    return !origin.cause.has(Fact::found_stopped) || is_related(origin);
+  };
   for (const auto& [service, other] : tracks_) {
-    if (other.open && other.open->origin.trigger == trigger) return other.open->origin;
+    if (other.open && fits(other.open->origin)) return other.open->origin;
   }
-  const bool is_last = last_origin_ && last_origin_->trigger == trigger && track.restored < last_origin_->began;
-  return is_last && events_.recent_trigger(id) != nullptr ? last_origin_ : std::nullopt;
+  const ClusterEvent* recent = events_.recent_trigger(id);
+  if (!last_origin_ || track.restored >= last_origin_->began || recent == nullptr) return std::nullopt;
+  if (fits(*last_origin_)) return last_origin_;
+  // The recovery from a failure makes triggers of its own: the agent writes a new promotion score.
+  const bool is_recovery = is_stopping && recent->facts && recent->facts->action == EventAction::check &&
+                           last_origin_->cause.has(Fact::failed) && now() - last_origin_->began < notable_wait;
+  return is_recovery && is_related(*last_origin_) ? last_origin_ : std::nullopt;
 }
 
 IncidentLog::Origin IncidentLog::new_origin(const ServiceMember& member, MemberState state, const Track& track,
@@ -526,7 +546,7 @@ IncidentLog::Origin IncidentLog::new_origin(const ServiceMember& member, MemberS
   const ResourceOnNode* on = state_.find(id, *track.node);
   if (on != nullptr && on->pending)
     return origin({}, reason_of_pending(config_.effective(), state_, *track.node, on->pending->why, trigger));
-  if (on != nullptr && state_.node(*track.node).membership == Membership::joined && !mutant::active("IL2"))
+  if (on != nullptr && state_.node(*track.node).membership != Membership::absent && !mutant::active("IL2"))
     return origin({}, failure(Fact::found_stopped));
   const MoveCause cause = state_.node(*track.node).leaving ? MoveCause::reboot : MoveCause::rule;
   return origin({}, MoveReason::of(cause, {{Fact::stopped, id, name_of(*track.node)}}));
@@ -614,6 +634,14 @@ void IncidentLog::ended(NodeId node, const OpResult& result) {
   touched_.insert(service);
   const OpStatus status = result.outcome.status;
   const bool changes = activates(result.action) || result.action == Action::stop || result.action == Action::demote;
+  if (const auto probed = tracks_.find(service); result.action == Action::probe && probed != tracks_.end()) {
+    // A stop can be ordered just before a probe shows that another member was gone already.
+    Track& track = probed->second;
+    const ResourceOnNode* on = state_.find(result.resource, node);
+    if (track.open && track.open->is_ordered && track.open->touched.empty() && track.node == node &&
+        track.served.contains(result.resource) && on != nullptr && on->activity == Activity::stopped)
+      track.open->record.began_unseen = true;
+  }
   if (!changes || status == OpStatus::voided) return;
   if (config_.committed().clone(service) != nullptr) {
     // The instance is a member of the services that need it, too.

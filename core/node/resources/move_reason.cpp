@@ -109,22 +109,22 @@ RootReason root_of_stop(const ClusterConfig& config, const Plan& plan, const Ord
   return {order.resource, why};
 }
 
-std::size_t place_after(const std::string& text, std::string_view mark) {
-  const std::size_t at = text.find(mark);
-  return at == std::string::npos ? at : at + mark.size();
+/// All from the first quotation of `text` to its last one becomes the fact's quotation.
+CauseFact with_words(CauseFact fact, const Sentence& text) {
+  const std::string_view shown = text.public_form();
+  fact.words = text;
+  if (!text.is_attributed()) return std::move(fact).quoting(0);
+  if (shown == fact.words) return fact;
+  const std::size_t before = std::min(shown.find(Sentence::gap), shown.size());
+  const std::size_t last = shown.rfind(Sentence::gap);
+  const std::string_view after = last == std::string_view::npos ? "" : shown.substr(last + Sentence::gap.size());
+  const std::size_t at = text.starts_with(shown.substr(0, before)) ? before : 0;
+  const bool has_rest = text.ends_with(after) && at + after.size() <= text.size();
+  return std::move(fact).quoting(at, has_rest ? text.size() - at - after.size() : std::string::npos);
 }
 
-/// Knows where the policy's sentences quote a program, a rule or an attribute.
-CauseFact fact_of_rule(const ObjectId& subject, const Why& why, const NodeState& node) {
-  CauseFact fact{.kind = CauseFact::Kind::rule, .resource = subject, .words = why.text};
-  const bool is_own_diagnosis = std::ranges::any_of(node.fitness.impairments, [&](const Impairment& one) {
-    return is_in_own_words(one.ability) && why.text.ends_with(": " + one.why);
-  });
-  if (is_among(why.reason, {Reason::tracker, Reason::unfit, Reason::promotion_lock}) && !is_own_diagnosis)
-    return std::move(fact).quoting(place_after(why.text, ": "));
-  if (why.reason == Reason::location) return std::move(fact).quoting(why.text.find('('));
-  if (is_among(why.reason, {Reason::unhealthy, Reason::no_node})) return std::move(fact).quoting(0);
-  return std::move(fact).quoting_marked();
+CauseFact fact_of_rule(const ObjectId& subject, const std::string& text, const ClusterState& state) {
+  return with_words({CauseFact::Kind::rule, subject}, policy::attributed(text, state));
 }
 
 std::optional<CauseFact> command_in(const ClusterEvent* trigger) {
@@ -147,11 +147,9 @@ MoveReason reason_to_leave(const ClusterConfig& config, const ClusterState& stat
   const auto [subject, why] = root_reason(config, plan, resource, from);
   const MoveCause cause = cause_of_reason(why.reason, state.node(from));
   const ResourceOnNode* on = state.find(subject, from);
-  const CauseFact rule = fact_of_rule(cause == MoveCause::failure ? subject : "", why, state.node(from));
-  if (why.reason == Reason::migration_threshold && on != nullptr && !on->failures.empty()) {
-    const Why last{Reason::recover, policy::describe(on->failures.back())};
-    return MoveReason::of(cause, {rule, fact_of_rule("", last, state.node(from))});
-  }
+  const CauseFact rule = fact_of_rule(cause == MoveCause::failure ? subject : "", why.text, state);
+  if (why.reason == Reason::migration_threshold && on != nullptr && !on->failures.empty())
+    return MoveReason::of(cause, {rule, fact_of_rule("", policy::describe(on->failures.back()), state)});
   // No event reports a new promotion score, so the last trigger would be unrelated.
   const bool has_trigger = trigger != nullptr && trigger->facts && why.reason != Reason::promotion_score;
   if (!has_trigger || (cause != MoveCause::command && cause != MoveCause::rule)) return MoveReason::of(cause, {rule});
@@ -167,7 +165,7 @@ MoveReason reason_to_stop(const ClusterConfig& config, const ClusterState& state
                           const Why& why, const ClusterEvent* trigger) {
   using Kind = CauseFact::Kind;
   const NodeState& node = state.node(order.node);
-  if (node.leaving) return reason_of_pending(config, state, order.node, why.text, trigger);
+  if (node.leaving) return reason_of_pending(config, state, order.node, order.why, trigger);
   const RootReason root = root_of_stop(config, plan, order, why);
   std::vector<CauseFact> facts;
   // The policy's reason is about one resource, and a command is the cause of the whole incident.
@@ -178,30 +176,27 @@ MoveReason reason_to_stop(const ClusterConfig& config, const ClusterState& state
   if (!facts.empty()) return MoveReason::of(MoveCause::command, std::move(facts));
   const MoveCause cause = cause_of_reason(root.why.reason, node);
   return MoveReason::of(cause == MoveCause::failure || cause == MoveCause::command ? cause : MoveCause::rule,
-                        {fact_of_rule(root.why.reason == Reason::tracker ? "" : root.resource, root.why, node)});
+                        {fact_of_rule(root.why.reason == Reason::tracker ? "" : root.resource, root.why.text, state)});
 }
 
-MoveReason reason_of_pending(const ClusterConfig& config, const ClusterState& state, NodeId node,
-                             const std::string& why, const ClusterEvent* trigger) {
-  constexpr auto rule = CauseFact::Kind::rule;
+MoveReason reason_of_pending(const ClusterConfig& config, const ClusterState& state, NodeId node, const Sentence& why,
+                             const ClusterEvent* trigger) {
   if (state.node(node).leaving)
-    return MoveReason::of(MoveCause::reboot,
-                          {{.kind = rule, .words = config.node_name(node) + " is leaving the cluster"}});
+    return MoveReason::of(MoveCause::reboot, {{.kind = CauseFact::Kind::rule,
+                                               .words = config.node_name(node) + " is leaving the cluster"}});
   if (const auto command = command_in(trigger)) return MoveReason::of(MoveCause::command, {*command});
-  return MoveReason::of(MoveCause::rule, {{.kind = rule, .quotation = why}});
+  return MoveReason::of(MoveCause::rule, {with_words({CauseFact::Kind::rule}, why)});
 }
 
 CauseFact fact_of_event(CauseFact::Kind kind, const ClusterConfig& config, const ClusterEvent& event) {
   const EventFacts facts = event.facts.value_or(EventFacts{});
-  CauseFact fact{kind, event.subject, event.node ? config.node_name(*event.node) : "", event.text};
-  if (facts.action == EventAction::check) {
-    // A tracker's verdict, or the new value of an attribute.
-    fact.words = facts.detail;
-    return std::move(fact).quoting(std::min(place_after(facts.detail, ": "), place_after(facts.detail, " is now ")));
-  }
-  if (!is_operation(facts.action) || facts.detail.empty()) return fact;
-  const std::size_t at = place_after(event.text, " (");
-  return std::move(fact).quoting(at, event.text.size() - at - 1);
+  const CauseFact fact{kind, event.subject, event.node ? config.node_name(*event.node) : ""};
+  const Sentence detail = detail_of(facts);
+  if (facts.action == EventAction::check) return with_words(fact, detail);
+  // The event's own text may have been cut within the detail.
+  EventFacts shown = facts;
+  shown.detail = std::string{detail.is_attributed() ? detail.public_form() : Sentence::gap};
+  return with_words(fact, {event_text(facts), event_text(shown)});
 }
 
 }  // namespace duet::node

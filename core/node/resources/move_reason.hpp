@@ -23,7 +23,7 @@ namespace duet::node {
 
 /// Likewise without a plan: for the stop of a clone that the service needs, or one that 0.6.0 has ordered.
 [[nodiscard]] MoveReason reason_of_pending(const ClusterConfig& config, const ClusterState& state, NodeId node,
-                                           const std::string& why, const ClusterEvent* trigger);
+                                           const Sentence& why, const ClusterEvent* trigger);
 
 /// `kind` with the text of the event, in which the words of others are a quotation.
 [[nodiscard]] CauseFact fact_of_event(CauseFact::Kind kind, const ClusterConfig& config, const ClusterEvent& event);

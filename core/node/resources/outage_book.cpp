@@ -46,8 +46,12 @@ bool OutageBook::poll() {
 }
 
 OutageRecord OutageBook::write(OutageRecord outage) {
-  outage.author = self();
-  outage.sequence = ++sequence_;
+  // An end that nobody has seen only closes the interim record, and keeps its rank. The true end may be known to the
+  // peer, if a power cut has made this node forget it.
+  if (outage.state != OutageRecord::State::unknown || outage.is_withdrawn) {
+    outage.author = self();
+    outage.sequence = ++sequence_;
+  }
   keep(outage);
   // No early heartbeat: wall times decide which records exist, and must not shift the stream (S13).
   if (peer_is_told_) heartbeat_.report_outage(outage);
@@ -58,8 +62,12 @@ void OutageBook::withdraw(OutageRecord outage) {
   outage.state = OutageRecord::State::unknown;
   outage.is_withdrawn = true;
   outage.lasted_ms = outage.unseen_ms = outage.waited_ms = 0;
-  if (std::ranges::any_of(events_.outages(), [&](const OutageRecord* one) { return outage.replaces(*one); }))
-    write(std::move(outage));
+  const std::vector<const OutageRecord*> known = events_.outages();
+  const auto is_open = [&](const OutageRecord* one) {
+    return one->state == OutageRecord::State::down && outage.replaces(*one) &&
+           std::ranges::none_of(known, [&](const OutageRecord* other) { return other->replaces(*one); });
+  };
+  if (std::ranges::any_of(known, is_open)) write(std::move(outage));
 }
 
 void OutageBook::await(OutageRecord outage, bool withdraws) {
@@ -87,7 +95,8 @@ bool OutageBook::end_wait(const OutageRecord& outage) {
   if (awaited == awaited_.end()) return false;
   Awaited ended = std::move(*awaited);
   awaited_.erase(awaited);
-  if (ended.withdraws) withdraw(std::move(ended.record));
+  // The peer may have continued this node's interim record, and then replaces it.
+  if (ended.withdraws && ended.record.down_ms != outage.down_ms) withdraw(std::move(ended.record));
   return true;
 }
 

@@ -67,6 +67,8 @@ MemberState member_state(const ClusterConfig& config, const ClusterState& state,
   const Action pending = on->pending ? local_effect(on->pending->action) : Action::monitor;
   if (pending == Action::stop || (pending == Action::demote && member.promoted)) return MemberState::down;
   if (on->activity == Activity::unknown) return MemberState::unsure;
+  // On the target of a migration the state ignores what a probe finds.
+  if (on->transit >= Transit::expected && on->activity == Activity::stopped) return MemberState::unsure;
   if (on->activity != Activity::running || (member.promoted && on->promotion != Promotion::promoted))
     return MemberState::down;
   if (std::ranges::contains(fitness.hung, member.primitive.id)) return MemberState::mute;

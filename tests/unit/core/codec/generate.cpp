@@ -545,15 +545,10 @@ StreamMessage Generator::stream(std::size_t index) {
       out.body = JoinRecorded{node(), incarnation()};
       break;
     case 5:
-      out.body = Order{op_id(),
-                       id(),
-                       node(),
-                       pick<Action>(),
-                       position(),
-                       text(),
-                       maybe<RoleStep>([this] { return role_step(); }),
-                       maybe<MoveReason>([this] { return move_record().reason; }),
-                       maybe<MoveReason>([this] { return move_record().reason; })};
+      out.body = Order{op_id(), id(), node(), pick<Action>(), position(), text()};
+      std::get<Order>(out.body).step = maybe<RoleStep>([this] { return role_step(); });
+      for (const auto field : {&Order::move, &Order::cause})
+        std::get<Order>(out.body).*field = maybe<MoveReason>([this] { return move_record().reason; });
       break;
     case 6:
       out.body = OpResult{maybe_op_id(), id(), pick<Action>(), duration(), maybe_op_id(), outcome(), flip(), flip()};

@@ -447,6 +447,16 @@ TEST_CASE_METHOD(Moving, "incidents: a long loss stays one, and tells what has d
   CHECK((outage.waited_ms >= 60'000) == is_confirmed);
 }
 
+TEST_CASE_METHOD(Moving, "incidents: a second loss does not take an outage from its failover", "[node]") {
+  for (const NodeId id : {n1, n4}) node(id).always_exit["haproxy start"] = 1;
+  lose_and_boot(active);
+  const auto first = [&] { return std::ranges::min(open_outages(*this, other), {}, &OutageRecord::down_ms); };
+  const OutageRecord before = first();
+  REQUIRE(before.loss);
+  lose_and_boot(active);
+  CHECK((first().began_ms == before.began_ms && first().loss == before.loss));
+}
+
 TEST_CASE_METHOD(Moving, "incidents: a hang is part of the outage", "[node]") {
   advance(20s);
   step(active, ExecReplied{Fitness{.hung = {"haproxy"}}});
@@ -469,7 +479,7 @@ TEST_CASE_METHOD(Moving, "incidents: the cause of a stop is that of the resource
   REQUIRE(open.size() == 2);
   for (const OutageRecord& outage : open) {
     CHECK_THAT(outage.cause.text, Catch::StartsWith("the tracker up of hagroup fails on"));
-    CHECK(outage.cause.facts.at(0).quotation == "its words");
+    CHECK_THAT(outage.cause.facts.at(0).words, Catch::EndsWith("its words"));
   }
 }
 

@@ -23,4 +23,13 @@ TEST_CASE("move reason: a recent commit explains a constraint, but no failure or
   CHECK((found.text.contains("typed")) == (cause == MoveCause::command));
 }
 
+TEST_CASE("move reason: of a failed operation, only what its agent wrote is a quotation", "[node][moves]") {
+  const bool is_own = GENERATE(false, true);
+  const Sentence detail = worded("unit failed: {} (twice)", is_own ? vouched("no (such) file") : quotation("pw=1)"));
+  const ClusterEvent event{.facts = EventFacts{EventAction::start, EventResult::failed, detail, OpStatus::done, 1}};
+  const CauseFact fact = node::fact_of_event(CauseFact::Kind::failed, {}, event);
+  CHECK(fact.quotation == (is_own ? "" : "pw=1)"));
+  CHECK_THAT(MoveReason::of(MoveCause::failure, {fact}).text, Catch::EndsWith(event_text(*event.facts)));
+}
+
 }  // namespace duet::test

@@ -38,6 +38,35 @@ TEST_CASE_METHOD(BookRig, "outage book: a record that 0.6.0 relays without its f
   CHECK(kept() == 1);
 }
 
+TEST_CASE_METHOD(BookRig, "outage book: an unknown end does not replace one that the node has forgotten", "[node]") {
+  interim.author = n1;
+  OutageRecord last = interim;
+  last.state = OutageRecord::State::served;
+  last.sequence = 8;
+  book.receive({interim});
+  interim.state = OutageRecord::State::unknown;
+  book.await(interim);
+  pass(2s);
+  static_cast<void>(book.poll());
+  book.receive({last});
+  REQUIRE(kept() == 1);
+  CHECK(services.events.outages().front()->state == OutageRecord::State::served);
+}
+
+TEST_CASE_METHOD(BookRig, "outage book: an interim record that the peer has finished is not withdrawn", "[node]") {
+  OutageRecord last = interim;
+  last.state = OutageRecord::State::served;
+  last.sequence = 9;
+  const bool is_continued = GENERATE(false, true);
+  if (!is_continued) last.down_ms += 100;
+  book.write(interim);
+  OutageRecord own = interim;
+  own.state = OutageRecord::State::served;
+  book.await(own, true);
+  book.receive({last});
+  CHECK(std::ranges::count(services.events.outages(), true, &OutageRecord::is_withdrawn) == (is_continued ? 0 : 1));
+}
+
 TEST_CASE_METHOD(BookRig, "outage book: only what was written is withdrawn", "[node]") {
   book.withdraw(interim);
   CHECK(kept() == 0);

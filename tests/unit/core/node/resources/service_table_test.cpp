@@ -22,4 +22,14 @@ TEST_CASE("service table: an address needs the clone that it follows, unless tha
   CHECK_FALSE(service_table(config).contains("web-clone"));
 }
 
+TEST_CASE("service table: the target of an unfinished migration may serve", "[node]") {
+  ClusterState state;
+  ResourceOnNode& on = state.resources["vm"].on[test::n1];
+  on.activity = Activity::stopped;
+  const ServiceMember member{test::primitive("vm")};
+  CHECK(member_state({}, state, member, test::n1, {}) == MemberState::down);
+  on.transit = Transit::expected;
+  CHECK(member_state({}, state, member, test::n1, {}) == MemberState::unsure);
+}
+
 }  // namespace duet::node

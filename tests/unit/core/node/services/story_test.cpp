@@ -164,8 +164,8 @@ TEST_CASE("story: every event has the fields that its text is rendered from", "[
     if (facts.action == EventAction::monitor) CHECK((facts.exit_code == 7 && facts.interval > 0s));
   }
   CHECK(typed == Story{"monitor failed", "stop ok", "start ok", "outage ok", "membership lost", "fence requested",
-                       "power-status ok", "power-off ok", "power-status ok", "fence ok", "down ok", "outage failed",
-                       "power-on ok", "start ok", "start ok", "move ok"});
+                       "power-status ok", "power-off ok", "power-status ok", "fence ok", "down ok", "power-on ok",
+                       "start ok", "start ok", "move ok"});
 }
 
 TEST_CASE("story: the event of a failed reboot has its cause", "[node][jobs]") {
