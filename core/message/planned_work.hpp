@@ -113,7 +113,7 @@ struct RolloutDoubt {
   bool awaits_peer = false;  ///< the other node has a test for it, which that node also runs when it catches up
 };
 [[nodiscard]] inline auto stopped_at(const std::string& doubt) {
-  return fail(Errc::dangerous, "the roll-out has stopped at a doubt", doubt, "repair that first");
+  return fail(Errc::dangerous, "the new content may not work, so it was not rolled out", doubt, "repair that first");
 }
 /// The reply has the digest of the files in force, empty for one that is missing, and a line for people as its content.
 /// After `drop` its survey has a place for each file, with the path on that node.
