@@ -299,7 +299,7 @@ def test_one_incident_whole(c):
     c.pair()
     c.server1.crash()
     c.wait_served("server4", 60)
-    c.wait_online(60)
+    _power_on(c)
     c.wait_settled(60)
     before = incidents("server4")
     _says("the account", c.duet("server1", "events --incident=1").stdout, f"Summary: {FENCED}",
