@@ -154,7 +154,7 @@ def test_who_may(c):
 def test_daemon_not_running(c):
     """Without duetd on this node: exit 69 and the way out."""
     c.ready("server1")
-    c.sh("server4", "systemctl stop duetd.socket duetd", timeout=60)
+    c.sh("server4", "systemctl stop duetd.socket duetd duetd-leave", timeout=60)
     done = c.duet("server4", "status", check=False)
     expect(done.returncode == 69, f"exit {done.returncode}, expected 69: {done.stderr}")
     expect("duetd is not running on this node" in done.stderr and "Fix:" in done.stderr, done.stderr)
