@@ -96,6 +96,17 @@ Result<ReadinessList> list_allowing(const std::string& list_path, const std::vec
   return list;
 }
 
+Result<void> check_readers(const std::string& path, std::string_view content) {
+  std::error_code unknown;
+  const auto mode = std::filesystem::status(path, unknown).permissions();
+  if (!has_private_key(content) || (mode & std::filesystem::perms::others_read) == std::filesystem::perms::none)
+    return {};
+  const auto present = read_without_links(path).transform([](std::string text) { return SecretText{std::move(text)}; });
+  if (!present || has_private_key(present->view())) return {};
+  return fail(Errc::refused, formatted("all users can read {}, and the new content has a private key", path), "",
+              formatted("on both nodes: chmod o-r {}", shell_word(path)));
+}
+
 Result<void> check_target(const ReadinessList& list, const ListedContent& file) {
   const std::string& path = list.files.at(file.name);
   const bool has_line = list.replaceable.contains(file.name);
@@ -115,14 +126,6 @@ Result<void> check_target(const ReadinessList& list, const ListedContent& file) 
   if (!missing.empty() && consent_for(list.places, missing.front()) == nullptr) {
     return fail(Errc::refused, formatted("the directory {} does not exist", missing.front().string()),
                 "a roll-out makes directories only within the consent", "create it on that node");
-  }
-  // A replaced file keeps its mode, which was chosen for what it had until now.
-  std::error_code unknown;
-  const auto mode = std::filesystem::status(path, unknown).permissions();
-  if (present && (mode & std::filesystem::perms::others_read) != std::filesystem::perms::none &&
-      has_private_key(file.content.view()) && !has_private_key(present->view())) {
-    return fail(Errc::refused, formatted("all users can read {}, and the new content has a private key", path), "",
-                formatted("on both nodes: chmod o-r {}", shell_word(path)));
   }
   // duet-execd takes other files beside the fence key for steps of its own changes.
   if (is_key && (present || file.name.contains("duet-")))

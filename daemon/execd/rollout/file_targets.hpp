@@ -25,4 +25,7 @@ void add_target(ReadinessList& list, const std::string& name, const std::string&
 /// `list` is from list_allowing().
 [[nodiscard]] Result<void> check_target(const ReadinessList& list, const ListedContent& file);
 
+/// A replaced file keeps its mode, which was chosen for what it had until now. Error: refused.
+[[nodiscard]] Result<void> check_readers(const std::string& path, std::string_view content);
+
 }  // namespace duet::execd

@@ -157,7 +157,7 @@ def test_trial_needs_a_valid_certificate(c):
     """An expired certificate is refused, although the service would load it."""
     _roll_out(c, [])
     for node in c.nodes:
-        c.sh(node, "echo old >/etc/haproxy/site.pem; "
+        c.sh(node, "echo old >/etc/haproxy/site.pem; chmod 600 /etc/haproxy/site.pem; "
                    "echo 'file pem /etc/haproxy/site.pem replaceable' >>/etc/duet/readiness.conf")
     c.duet("server1", "resource meta haproxy ready-files=haproxy.cfg,pem")
     for days, status in ((-1, 78), (1, 0)):
