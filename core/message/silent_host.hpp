@@ -37,11 +37,23 @@ namespace duet {
   return concat("the host ", address, " of ", nodes, " does not answer");
 }
 
+/// The other node still gets answers from that host, so the fault is on one node, as with a wrong key.
+[[nodiscard]] inline bool answers_other_node(const ClusterView& view, const NodeHost& host) {
+  const auto is_answer = [&](const NodeHost& other) {
+    const auto device = view.state.devices.find(other.device);
+    if (other.silent || other.address != host.address || device == view.state.devices.end()) return false;
+    const auto seen = device->second.seen.find(host.node);
+    return seen != device->second.seen.end() && seen->second.healthy;
+  };
+  return view.state.joined().size() == 2 && std::ranges::any_of(view.hosts, is_answer);
+}
+
 /// One warning for each address.
 [[nodiscard]] inline std::vector<Finding> silent_host_findings(const ClusterView& view) {
   std::vector<Finding> findings;
   for (const NodeHost& host : view.hosts) {
     if (!host.silent || std::ranges::contains(findings, host.address, &Finding::subject)) continue;
+    if (answers_other_node(view, host)) continue;
     std::vector<std::string> names;
     for (const Node& node : view.effective.nodes) {
       const NodeHost* its = host_of(view, node.id);

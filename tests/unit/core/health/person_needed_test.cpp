@@ -80,6 +80,12 @@ TEST_CASE_METHOD(UnfencedPair, "person: nobody is called while Duet can go on, o
   CHECK(model().health != Health::down);
 }
 
+TEST_CASE_METHOD(ServedPair, "silent host: one that answers the other node is not blamed", "[health]") {
+  view.hosts = {{a, "power", "10.0.0.2", true}, {b, "power", "10.0.0.2", false}};
+  const bool is_healthy = view.state.devices["power"].seen[a].healthy = GENERATE(false, true);
+  CHECK(std::ranges::contains(model().reasons, Code::fence_host_silent, &Finding::code) != is_healthy);
+}
+
 TEST_CASE_METHOD(UnfencedPair, "person: a node that has started alone calls after a failed fencing", "[health]") {
   view.fencing.clear();
   view.waiting_for_all = true;
