@@ -204,7 +204,10 @@ bool ClusterModel::is_on_its_own(NodeNumber id) const {
   constexpr Duration daemon_patience = 30s;
   const NodeModel& one = node(id);
   if (one.view != std::set{id}) return false;
-  if (one.sees_machine) return now_ - std::max(one.with_peer_until, one.daemon_changed) >= daemon_patience;
+  constexpr Duration order_takes = 100ms;  // a machine that appears cannot call back a start that is already ordered
+  const bool has_just_appeared = one.alone_until && now_ - *one.alone_until <= order_takes;
+  if (one.sees_machine && !has_just_appeared)
+    return now_ - std::max(one.with_peer_until, one.daemon_changed) >= daemon_patience;
   return one.waits_for_all || (!one.lost_peer && !one.daemon_met_peer) || !one.has_met_peer;
 }
 
@@ -297,7 +300,7 @@ void ClusterModel::on_view(Duration now, NodeModel& node, const TraceEvent& even
     node.waits_for_all = event.get("waits_for_all") == "yes";
   }
   const bool lacks_machine = event.text.contains("corosync") && split(event.get("corosync"), ',').size() < 2;
-  if (event.text.contains("corosync")) node.sees_machine = !lacks_machine;
+  if (event.text.contains("corosync") && !std::exchange(node.sees_machine, !lacks_machine)) node.alone_until = now;
   if (lacks_machine || event.get("reason") == "node_down") node.lost_peer = node.has_met_peer;
   if (!event.text.contains("members")) return;
   node.end_view(now);

@@ -6,6 +6,7 @@
 #include <array>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -94,6 +95,7 @@ struct NodeModel {
   bool lost_peer = false;        ///< and corosync has lost that machine since the last join
   bool daemon_met_peer = false;  ///< as `has_met_peer`, of the present duetd
   bool sees_machine = false;     ///< corosync has the other one
+  std::optional<Duration> alone_until;  ///< the last view of corosync after one without the other machine
   bool waits_for_all = false;
   DiskModel disk;
 

@@ -56,6 +56,7 @@ TEST_CASE("S26: a node that has booted alone may start only a stateless service"
   CAPTURE(id);
   check_limit(id, alone("@", "1") + silence + "12" + start, "ip>ip;", "other>other;");
   check_limit(id, alone("ip>ip;", "1,2") + "@" + start, "37", "36.9");
+  check_limit(id, alone("ip>ip;", "1") + silence + "@ n1/c view corosync=1,2 quorate=yes\n12" + start, "11.9", "11.8");
   check_limit(
       "S26",
       alone("ip>ip;", "1") + "@ n1/c decision rule=address_heard resource=ip what=silent\n" + silence + "12" + start,

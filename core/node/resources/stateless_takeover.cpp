@@ -86,6 +86,7 @@ void StatelessTakeover::heard(const AddressesHeard& reply) {
 StatelessTakeover::Peer StatelessTakeover::where_is(NodeId peer) {
   const NodeState& node = state_.node(peer);
   const bool is_proven = node.evidence && !is_assumed_down(node);
+  if (is_proven && !was_proven_ && questions_.does_peer_answer()) questions_.forget_all();  // that boot is over
   if (std::exchange(was_proven_, is_proven) != is_proven || node.membership != Membership::absent)
     absent_since_.reset();
   if (node.membership != Membership::absent) {
@@ -96,8 +97,11 @@ StatelessTakeover::Peer StatelessTakeover::where_is(NodeId peer) {
   }
   absent_since_ = absent_since_.value_or(now());
   if (!node.in_ledger || is_proven) {
-    // Evidence from an earlier duetd can be of any age, and a boot that has never joined may have started alone.
-    const bool is_new = is_proven && peer_.last_heard(peer) && !has_waited(view_.transport().gives_up_after);
+    // A peer needs the detection time to start alone, and the evidence can be about an earlier boot than that.
+    const auto heard = peer_.last_heard(peer);
+    const Instant soonest = heard.value_or(Instant{}) + view_.transport().gives_up_after;
+    const bool is_new = is_proven && heard && now() < soonest;
+    if (is_new) step_.wake_at(soonest);
     return is_new ? Peer::down : Peer::long_down;
   }
   if (node.evidence) return Peer::assumed;
