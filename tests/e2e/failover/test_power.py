@@ -29,6 +29,7 @@ def rejoined(c, node):
 
 def told_by(c, survivor, gap):
     """`duet events` of the survivor has the steps in order, with times that fit what the client saw."""
+    c.wait_started("haproxy", survivor, 10)  # it serves before systemd reports that
     told = json.loads(c.duet(survivor, "events --output-format=json").stdout)
     story = [event for event in told["events"] if event["number"] in told["fail_over"]["events"]]
     texts = [f"{event['node']} {event['subject']} {event['text']}" for event in story]
