@@ -8,6 +8,7 @@
 #include "cli/commands/handlers.hpp"
 #include "cli/formats/config_json_reader.hpp"
 #include "cli/formats/config_text.hpp"
+#include "cli/grammar/parse.hpp"
 #include "cli/shell/files.hpp"
 #include "core/base/escape.hpp"
 #include "core/base/format.hpp"
