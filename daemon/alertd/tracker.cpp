@@ -75,6 +75,7 @@ News Tracker::see(Instant now, const ClusterView& view, const std::vector<Cluste
   job_seen_ = now;
   const auto speaker = speaker_of(view.state);
   speaks_ = speaker.value_or(view.self) == view.self;
+  has_peer_ = view.state.joined().size() == 2;
   if (std::ranges::contains(view.state.joined(), view.self)) {
     progress_.handed_over = view.state.nodes.at(view.self).leaving && !speaks_;
   }
@@ -225,7 +226,9 @@ void Tracker::compare_health(WallTime wall, Health health, const std::vector<Fin
   // Only this node knows that it has no view of the cluster, and some of its faults.
   const bool is_own = unknown ? !progress_.handed_over : is_local;
   const bool own_state = is_own || (!unknown && progress_.sent_unknown && !is_reason_due);
-  progress_.sent_unknown = is_own || (is_reason_due && progress_.sent_unknown);
+  // The node that returns can become the speaker, and has missed the fault whose end is due.
+  const bool is_lone_report = speaks_ && !has_peer_ && health != Health::ok;
+  progress_.sent_unknown = is_own || is_lone_report || (is_reason_due && progress_.sent_unknown);
   if (own_state) burst_is_own_ = true;
   add(made, own_state || (speaks_ && !unknown));
 }

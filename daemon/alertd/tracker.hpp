@@ -73,6 +73,7 @@ class Tracker {
   Progress progress_;
   Instant now_;
   bool speaks_ = true;  ///< this node reports for the cluster as a whole
+  bool has_peer_ = false;
   std::optional<Instant> health_differs_since_;
   bool differs_as_unknown_ = false;
   std::map<std::string, Instant> new_since_;   ///< the reasons that are not reported yet

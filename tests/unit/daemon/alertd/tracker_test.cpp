@@ -73,6 +73,16 @@ TEST_CASE("tracker: the survivor reports a failover once, and makes one summary 
         Lines{"server1 was fenced after 0.320s; hagroup started on server4 after 0.520s; health is WARNING"});
 }
 
+TEST_CASE("tracker: a node that has reported a fault alone reports its end, whoever speaks by then", "[alertd]") {
+  Tracked survivor{server4};
+  const ClusterView healthy = survivor.view;
+  lose_server1(survivor.view);
+  survivor.run(10);
+  survivor.view = healthy;
+  survivor.run(10);
+  CHECK(survivor.each == Lines{"health is WARNING: server1 is offline: no failover", "health is OK"});
+}
+
 TEST_CASE("tracker: the failed fencing, the health and their summary each call for a person", "[alertd]") {
   Tracked survivor{server4};
   survivor.view = cli::test::states().at("dead-host")();
