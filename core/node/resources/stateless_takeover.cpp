@@ -173,6 +173,8 @@ Hearing StatelessTakeover::hearing_of(const UnfencedService& service, NodeId pee
   for (const ObjectId& id : service.addresses) {
     if (runs_here(id)) continue;
     AddressQuestions::Verdict verdict = questions_.verdict_on(id, {ignores_peer, is_first});
+    // Beside evidence only an answer holds a start back. Without a network the start fails by itself.
+    if (peer_is_ == Peer::long_down && verdict.hearing == Hearing::unsent) continue;
     if (verdict.link == InterfaceFault::no_interface && std::ranges::contains(service.late_addresses, id)) {
       held_back.insert(id);
       continue;
