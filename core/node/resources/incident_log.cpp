@@ -339,7 +339,7 @@ void IncidentLog::follow_service(const ObjectId& service, const Members& members
   } else if (!track.served.empty()) {
     look_for_outage(service, members, track, order);
   } else if (!track.is_resting) {
-    follow_first_start(service, members, track);
+    follow_first_start(service, members, track, order);
   }
   if (track.open || !track.served.empty()) last_places_.forget(members.front().primitive.id);
   follow_unfinished(service, members, track);
@@ -443,7 +443,8 @@ void IncidentLog::look_for_outage(const ObjectId& service, const Members& member
   }
 }
 
-void IncidentLog::follow_first_start(const ObjectId& service, const Members& members, Track& track) {
+void IncidentLog::follow_first_start(const ObjectId& service, const Members& members, Track& track,
+                                     const Order* order) {
   const ObjectId& first = members.front().primitive.id;
   // A service that has never served can still move. It is where its first member is.
   for (const NodeId joined : state_.joined()) {
@@ -451,7 +452,10 @@ void IncidentLog::follow_first_start(const ObjectId& service, const Members& mem
   }
   // After a power cut of both nodes, nobody has seen the outage begin.
   const std::optional<NodeId> node = last_places_.of(first);
-  if (!node || !is_down_everywhere(members)) return;
+  // The start can be ordered as soon as the peer is probed, before its join is complete.
+  const bool is_first_start = order != nullptr && order->resource == first && order->action == Action::start &&
+                              config_.effective().clone_around(first) == nullptr;
+  if (!node || (!is_first_start && !is_down_everywhere(members))) return;
   last_places_.forget(first);
   if (!unseen_origin_) unseen_origin_ = origin_at(now(), MoveReason::of(MoveCause::reboot, {{Fact::cluster_down}}));
   track.node = node;

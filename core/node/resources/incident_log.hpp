@@ -119,7 +119,7 @@ class IncidentLog : public Component {
   void follow_serving(const Members& members, Track& track, NodeId node);
   void follow_open(const ObjectId& service, Track& track);
   void look_for_outage(const ObjectId& service, const Members& members, Track& track, const Order* order);
-  void follow_first_start(const ObjectId& service, const Members& members, Track& track);
+  void follow_first_start(const ObjectId& service, const Members& members, Track& track, const Order* order);
   void follow_unfinished(const ObjectId& service, const Members& members, Track& track);
   void count_unseen(const Members& members, Open& open) const;
   void begin(const ObjectId& service, Track& track, const Origin& origin, Instant since);

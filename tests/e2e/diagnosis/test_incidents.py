@@ -290,6 +290,19 @@ def test_history_outlasts_a_power_cut(c):
         expect(re.findall(r"of (\w+) by .* successful", history) == list(c.nodes), f"{name}: {history}")
 
 
+def test_a_power_cut_of_both_is_an_incident(c):
+    """The first start can be ordered before the second node's join is complete."""
+    c.ready("server1")
+    c.duet("server1", "cluster enable --all")
+    time.sleep(6)  # a power cut loses the events of the last 5 s
+    with _dead_host(c):
+        for node in c.nodes.values():
+            node.crash()
+    c.ready()
+    for name in c.nodes:
+        c.wait(lambda: "the cluster was down" in c.duet(name, "events --incidents -n 1").stdout, 5, "the incident", 0.3)
+
+
 def test_one_incident_whole(c):
     """A delete and a stop of the whole cluster are no incidents. A failover is printed with both nodes' steps."""
     def incidents(name):

@@ -513,8 +513,16 @@ TEST_CASE_METHOD(Moving, "incidents: a power cut of both nodes is one, of unknow
   if (was_disabled) change({UpdateResource{"hagroup", {}, {{"target-role", "Stopped"}}, {}}});
   for (const NodeId id : {n1, n4}) node(id).keeps_events = true;
   separate();
-  boot(n1, "cold 1");
-  boot(n4, "cold 4");
+  const NodeId first = GENERATE(n1, n4);
+  const NodeId second = first == n1 ? n4 : n1;
+  const bool is_late = GENERATE(false, true);
+  node(second).up = false;
+  boot(first, "cold 1");
+  if (is_late) {
+    alone(first, true);
+    advance(3s);
+  }
+  boot(second, "cold 4");
   meet();
   advance(4s);
   if (was_disabled) change({UpdateResource{"hagroup", {}, {{"target-role", ""}}, {}}});
