@@ -221,7 +221,7 @@ Notification health_notification(const Origin& origin, std::int64_t unix_ms, std
 Notification during_job(Notification made, const std::string& title) {
   if (title.empty()) return made;
   const std::string remark = "; during the planned " + escape_line(title, 200);
-  const auto add_remark = [&](std::string text) { return text.contains(remark) ? text : text + remark; };
+  const auto add_remark = [&](const std::string& text) { return text.contains(remark) ? text : text + remark; };
   made.text = add_remark(made.text);
   // For the other kinds, agents compare it with Pacemaker's words.
   if (made.kind == AlertKind::health || made.kind == AlertKind::summary)

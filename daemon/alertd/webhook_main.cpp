@@ -105,7 +105,7 @@ int refused(const Answer& answer) {
 std::string transfer_failure(CURLcode code, const std::string& details) {
   const bool is_public = code == CURLE_COULDNT_CONNECT || code == CURLE_COULDNT_RESOLVE_HOST ||
                          code == CURLE_OPERATION_TIMEDOUT || code == CURLE_PEER_FAILED_VERIFICATION;
-  const std::string kind = curl_easy_strerror(code);
+  std::string kind = curl_easy_strerror(code);
   if (details.empty() || details == kind) return kind;
   return is_public ? details : kind + webhook_quote + details;
 }

@@ -70,7 +70,8 @@ def unsteady(_):
 def wrong(_):
     runner.expect(False, "always")
 
-runner.Cluster = lambda *_: mock.Mock(fresh=lambda _: used.clear(), turn_into=lambda _: False, two_hosts=False)
+runner.Cluster = lambda *_: mock.Mock(nodes={}, fresh=lambda _: used.clear(), turn_into=lambda _: False,
+                                      two_hosts=False)
 runner.checkers = mock.Mock()
 runner.keep_logs = lambda _, name: name
 runner.discover = lambda *_: [("file", test.__name__, test) for test in (tidy, needs_a_fresh_lab, unsteady, wrong)]

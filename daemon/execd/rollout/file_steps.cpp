@@ -190,7 +190,7 @@ Result<StepReport> FileSteps::step(const ChangeFile& order, const ReadinessList&
   for (const ListedContent& file : files) {
     DUET_TRY(check_target(list, file));
   }
-  const StepReport report = DUET_TRY(users_.test(list, files));
+  StepReport report = DUET_TRY(users_.test(list, files));
   // After the tests, which tell of a key that was given in place of its certificate.
   for (const ListedContent& file : files) DUET_TRY(check_readers(list.files.at(file.name), file.content.view()));
   if (may_install) tested_ = order;

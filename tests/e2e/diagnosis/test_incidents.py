@@ -293,7 +293,6 @@ def test_history_outlasts_a_power_cut(c):
 def test_a_power_cut_of_both_is_an_incident(c):
     """The first start can be ordered before the second node's join is complete."""
     c.ready("server1")
-    c.duet("server1", "cluster enable --all")
     time.sleep(6)  # a power cut loses the events of the last 5 s
     with _dead_host(c):
         for node in c.nodes.values():
