@@ -86,7 +86,6 @@ void StatelessTakeover::heard(const AddressesHeard& reply) {
 StatelessTakeover::Peer StatelessTakeover::where_is(NodeId peer) {
   const NodeState& node = state_.node(peer);
   const bool is_proven = node.evidence && !is_assumed_down(node);
-  if (is_proven && !was_proven_ && questions_.does_peer_answer()) questions_.forget_all();  // that boot is over
   if (std::exchange(was_proven_, is_proven) != is_proven || node.membership != Membership::absent)
     absent_since_.reset();
   if (node.membership != Membership::absent) {
@@ -97,11 +96,8 @@ StatelessTakeover::Peer StatelessTakeover::where_is(NodeId peer) {
   }
   absent_since_ = absent_since_.value_or(now());
   if (!node.in_ledger || is_proven) {
-    // A peer needs the detection time to start alone, and the evidence can be about an earlier boot than that.
-    const auto heard = peer_.last_heard(peer);
-    const Instant soonest = heard.value_or(Instant{}) + view_.transport().gives_up_after;
-    const bool is_new = is_proven && heard && now() < soonest;
-    if (is_new) step_.wake_at(soonest);
+    // Evidence from an earlier duetd can be of any age, and a boot that has never joined may have started alone.
+    const bool is_new = is_proven && peer_.last_heard(peer) && !has_waited(view_.transport().gives_up_after);
     return is_new ? Peer::down : Peer::long_down;
   }
   if (node.evidence) return Peer::assumed;
@@ -173,8 +169,6 @@ Hearing StatelessTakeover::hearing_of(const UnfencedService& service, NodeId pee
   for (const ObjectId& id : service.addresses) {
     if (runs_here(id)) continue;
     AddressQuestions::Verdict verdict = questions_.verdict_on(id, {ignores_peer, is_first});
-    // Beside evidence only an answer holds a start back. Without a network the start fails by itself.
-    if (peer_is_ == Peer::long_down && verdict.hearing == Hearing::unsent) continue;
     if (verdict.link == InterfaceFault::no_interface && std::ranges::contains(service.late_addresses, id)) {
       held_back.insert(id);
       continue;

@@ -46,7 +46,7 @@ class StatelessTakeover : public Component {
     lost,      ///< as corosync has reported
     unseen,    ///< this node has started alone, or has waited in vain for the peer's duetd
     assumed,   ///< counts as down, because fencing is disabled
-    down,      ///< by evidence, and it was heard a moment ago
+    down,      ///< by evidence that is new
     long_down  ///< it may have booted since, and have started alone
   };
   /// What follows from the configuration.
