@@ -181,7 +181,9 @@ def _gone(c, what, harm, delay, outage):
     if delay:
         expect(waited >= delay * 0.9, f"the idle node fenced after {waited:.3f} s: it must wait {delay} s")
     else:
-        expect(c.first_line("server4", "duetd", "paused or unplugged", began), "server4 waited for its turn")
+        # The host's notice and its turn each end the wait, and either can come first.
+        reasons = ("paused or unplugged", "has given this node the turn: not waiting")
+        expect(any(c.first_line("server4", "duetd", one, began) for one in reasons), "server4 waited for its turn")
     figure(f"{what}: outage in all", seen.gap(), outage)
     rejoined(c, "server1")
 
