@@ -104,7 +104,7 @@ def test_records_move_into_their_own_space(c):
     digests = "cd /run/duet/services && sha256sum *"
     before = c.sh("server1", digests)
     c.sh("server1", "cd /run/duet && cp -a services /run/kept && umount services && mv /run/kept/* services &&"
-                    "rmdir /run/kept && systemctl restart duet-execd && mountpoint services")
+                    "rm -r /run/kept && systemctl restart duet-execd && mountpoint services")
     expect(c.sh("server1", digests) == before, "the records differ")
 
 
