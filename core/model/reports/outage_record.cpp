@@ -24,6 +24,11 @@ std::string way_text(const MoveRecord& move) {
   return formatted("moved from {} to {}{}", move.from, move.to, move.started ? away : ", where its start failed");
 }
 
+/// A service that is back where it was has never served on the node of its failed start.
+std::optional<MoveRecord> departure_of(const OutageRecord& outage) {
+  return outage.from != outage.to ? move_of(outage) : std::nullopt;
+}
+
 }  // namespace
 
 std::optional<MoveRecord> move_of(const OutageRecord& outage) {
@@ -84,7 +89,7 @@ std::string move_text(const MoveRecord& move) {
 }
 
 std::string outcome_text(const OutageRecord& outage) {
-  if (const auto move = move_of(outage)) return way_text(*move);
+  if (const auto move = departure_of(outage)) return way_text(*move);
   switch (outage.state) {
     case OutageRecord::State::down:
       return outage.failed_on.empty() ? "is down" : "is down, and its start failed on " + outage.failed_on;
@@ -92,6 +97,7 @@ std::string outcome_text(const OutageRecord& outage) {
       if (outage.was_out_of_contact())
         return formatted("was out of contact for {}, and serves on {}", span_text(outage.lasted_ms), outage.to);
       return "served again on " + outage.to +
+             (move_of(outage) ? " after its start failed on " + outage.failed_on : "") +
              (outage.began_unseen ? "" : away_text(outage.lasted_ms, outage.unseen_ms > notable_doubt_ms));
     case OutageRecord::State::stopped:
       return formatted("was down for {}, until it was disabled, deleted or stopped", span_text(outage.lasted_ms));
@@ -103,7 +109,7 @@ std::string outcome_text(const OutageRecord& outage) {
 
 std::string outage_text(const OutageRecord& outage) {
   if (outage.is_withdrawn) return "had no such outage after all: " + outage.cause.text;
-  if (const auto move = move_of(outage)) return move_text(*move);
+  if (const auto move = departure_of(outage)) return move_text(*move);
   // The author may be the node that was cut off, so it cannot say that no client has missed a service.
   if (outage.service.empty() && outage.loss)
     return (outage.loss->taken_over ? "after the takeover: " : "it ran no service: ") + loss_text(*outage.loss);

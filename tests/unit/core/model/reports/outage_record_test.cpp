@@ -14,7 +14,8 @@ TEST_CASE("outage record: a move is an outage that ends or fails on another node
   outage.state = OutageRecord::State::served;
   CHECK(outage_text(outage) == "moved from a to b, away for 1.250s: standby");
   outage.to = "a";
-  CHECK(outage_text(outage) == "moved from b to a, away for 1.250s: its start failed on b");
+  CHECK(outage_text(outage) == "served again on a after its start failed on b, away for 1.250s: standby");
+  CHECK(move_text(*move_of(outage)) == "moved from b to a, away for 1.250s: its start failed on b");
   outage.failed_on.clear();
   CHECK_FALSE(move_of(outage));
 }
