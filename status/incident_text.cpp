@@ -30,8 +30,10 @@ std::string loss_clause(const Incident& incident) {
   }
   const bool has_ended = loss.end != NodeLoss::End::pending;
   const std::string meanwhile = loss.taken_over && has_ended ? "; stateless services did not wait for that" : "";
-  if (loss.end != NodeLoss::End::fenced) return loss_text(loss) + meanwhile;
-  return formatted("{} was fenced after {}{}{}", loss.node, seconds_text(loss.ended_ms),
+  const bool is_own_boot = incident.cause.cause == MoveCause::reboot && loss.end != NodeLoss::End::rebooted;
+  const std::string before = is_own_boot ? incident.cause.text + "; " : "";
+  if (loss.end != NodeLoss::End::fenced) return before + loss_text(loss) + meanwhile;
+  return formatted("{}{} was fenced after {}{}{}", before, loss.node, seconds_text(loss.ended_ms),
                    loss.reason.empty() ? "" : " (" + loss.reason + ")", meanwhile);
 }
 

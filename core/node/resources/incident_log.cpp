@@ -214,8 +214,14 @@ void IncidentLog::add_lost_services(NodeId peer, bool is_down) {
     const Instant missed = peer_.last_heard(peer).value_or(now()) + heartbeat_overdue;
     loss_->silent_since = std::min(*loss_->silent_since, missed);
   }
-  const Instant since = loss_->silent_since.value_or(std::min(off, now()));
-  if (!loss_origin_) {
+  // A fencing then only ends the wait for the peer.
+  const bool has_booted_alone =
+      !loss_->silent_since && !knows_places_ && !peer_.last_heard(peer) && state_.node(self()).incarnation.start == 1;
+  const Instant since = loss_->silent_since.value_or(has_booted_alone ? *started_ : std::min(off, now()));
+  if (!loss_origin_ && has_booted_alone) {
+    const CauseFact fact{.kind = Fact::rule, .words = name_of(self()) + " booted without " + name_of(peer)};
+    loss_origin_ = origin_at(since, MoveReason::of(MoveCause::reboot, {fact}));
+  } else if (!loss_origin_) {
     const NodeLoss& loss = loss_->record;
     const CauseFact fact = loss_->silent_since ? CauseFact{.kind = Fact::lost, .node = loss.node} : end_of(loss);
     loss_origin_ = origin_at(since, MoveReason::of(loss_->cause(), {fact}));
@@ -237,6 +243,7 @@ void IncidentLog::add_lost_services(NodeId peer, bool is_down) {
     // Nobody has seen the machine go if its duetd had left before, or if this node was without corosync.
     OutageRecord& outage = track.open->record;
     outage.began_unseen = outage.began_unseen || (!loss_->silent_since && !loss_->power_off_sent);
+    if (has_booted_alone && loss_->is_ended_by_hand()) outage.waited_ms = span_ms(since, loss_->noticed);
     const Instant heard = std::max(peer_.last_heard(peer).value_or(since), track.restored);
     if (since - heard > heartbeat_overdue) outage.earlier_ms = span_ms(heard, since);
   }

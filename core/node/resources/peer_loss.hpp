@@ -21,6 +21,9 @@ struct PeerLoss {
   [[nodiscard]] MoveCause cause() const {
     return record.end == NodeLoss::End::rebooted && !silent_since ? MoveCause::reboot : MoveCause::fencing;
   }
+  [[nodiscard]] bool is_ended_by_hand() const {
+    return record.end == NodeLoss::End::confirmed || record.cause == CauseKind::administrator;
+  }
   /// Whether a failure of a resource has demanded the fencing.
   [[nodiscard]] bool follows_failure() const {
     return record.cause == CauseKind::stop_failed || record.cause == CauseKind::resource_rule;

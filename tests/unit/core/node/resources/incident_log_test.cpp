@@ -535,6 +535,22 @@ TEST_CASE_METHOD(Moving, "incidents: a power cut of both nodes is one, of unknow
   }
 }
 
+TEST_CASE_METHOD(Moving, "incidents: the fencing that ends the wait of a lone boot is not the cause", "[node]") {
+  for (const NodeId id : {n1, n4}) node(id).keeps_events = true;
+  separate();
+  node(other).up = false;
+  boot(active, "cold");
+  alone(active, true);
+  advance(20s);
+  REQUIRE_FALSE(runs_on("haproxy"));
+  ask(active, {.body = ClusterAction{FenceNode{other}}});
+  advance(20s);
+  const OutageRecord outage = outages(*this, active).back();
+  CHECK((outage.state == State::served && outage.began_unseen && outage.loss->end == NodeLoss::End::fenced));
+  CHECK_THAT(outage.cause.text, Catch::Contains(" booted without "));
+  CHECK((outage.lasted_ms >= 20'000 && outage.waited_ms >= 20'000));
+}
+
 TEST_CASE_METHOD(Moving, "incidents: a stall that holds back the last result does not prolong one", "[node]") {
   node(other).hanging.insert("haproxy start");
   REQUIRE_FALSE(act(other, MoveResource{"hagroup", other}).error);
