@@ -32,10 +32,10 @@ std::string user_name() {
 }
 
 /// E19
-Failure not_permitted(bool change) {
+Failure not_permitted(std::string_view deed) {
   return {.code = Exit::not_permitted,
           .id = "E19",
-          .what = formatted("{} may not {} the cluster", user_name(), change ? "change" : "view"),
+          .what = formatted("{} may not {}", user_name(), deed),
           .fix = "add the user to group haclient, or use sudo"};
 }
 
@@ -81,8 +81,12 @@ class SocketConnection final : public Connection {
     }
     if (client.error().code == Errc::not_running) return failure(not_running());
     if (client.error().code == Errc::not_permitted) {
-      Failure what = not_permitted(change);
+      const bool is_for_readers = !options_.reader_path.empty();
+      Failure what = not_permitted(change           ? "change the cluster"
+                                   : is_for_readers ? "view the cluster"
+                                                    : "run this command");
       what.why = client.error().what;
+      if (!change) what.fix += "; the group duet-read is enough for 'duet status', 'duet events' and 'duet why'";
       return failure(std::move(what));
     }
     return failure(to_failure(client.error()));
@@ -115,7 +119,8 @@ class SocketConnection final : public Connection {
   /// A refusal for lack of permission gets the caller's name and the way out.
   static Outcome<IpcReplyBody> refused_or(IpcReplyBody body, bool change) {
     if (auto* reply = std::get_if<AdminReply>(&body)) {
-      if (reply->error && reply->error->code == Errc::not_permitted) return failure(not_permitted(true));
+      if (reply->error && reply->error->code == Errc::not_permitted)
+        return failure(not_permitted("change the cluster"));
       if (!change && reply->error) return failure(to_failure(*reply->error));
     }
     return body;

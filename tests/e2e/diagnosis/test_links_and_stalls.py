@@ -24,6 +24,7 @@ def test_reader(c):
         done = c.server1.run(f"setpriv --reuid=nobody --regid=nogroup --groups={groups} duet {words}".split(),
                              check=False)
         expect(done.returncode == code, f"{groups}, {words}: {done}")
+        expect(groups != "duet-read" or "may not view" not in done.stderr, f"{words}: {done.stderr}")
 
 
 def test_links(c):
