@@ -24,7 +24,7 @@ NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Origin, cluster, node, node_id)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(AlertSetup, origin, alerts)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Notification, kind, id, unix_ms, event, text, variables, details, body)
 NLOHMANN_DEFINE_TYPE_NON_INTRUSIVE_WITH_DEFAULT(Progress, started, event, event_ms, peer_state, health, sent_unknown,
-                                                handed_over, attributes, reasons)
+                                                handed_over, attributes, reasons, boot)
 
 void to_json(nlohmann::json& json, const Queue& queue) {
   json = {{"waiting", queue.waiting},
@@ -53,6 +53,7 @@ std::string file_text(const Value& value) {
   // The state of an earlier release keeps its bytes.
   if (!json.value("is_public", true)) json.erase("is_public");
   if (json.contains("progress") && json["progress"]["reasons"].empty()) json["progress"].erase("reasons");
+  if (json.contains("progress") && json["progress"]["boot"] == "") json["progress"].erase("boot");
   return json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 

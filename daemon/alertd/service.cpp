@@ -185,9 +185,10 @@ void Service::check_agents() {
 
 void Service::track(const std::function<News()>& step) {
   const Progress before = tracker_.progress();
+  const std::size_t pending = tracker_.pending().size();  // a burst also ends if the other node sends it
   const News news = step();
   outbox_.add(news);
-  if (news.burst || tracker_.progress() != before) changed();
+  if (news.burst || tracker_.progress() != before || tracker_.pending().size() != pending) changed();
 }
 
 void Service::dispatch() {

@@ -63,6 +63,10 @@ const ClusterEvent* find_event(const std::vector<ClusterEvent>& history, std::ui
   return found != history.end() && found->number == number ? &*found : nullptr;
 }
 
+bool is_loss(const Notification& item) {
+  return item.kind == AlertKind::node && item.variables.at("desc") == "lost";
+}
+
 }  // namespace
 
 Tracker::Tracker(Progress progress, std::vector<Notification> pending, Instant now)
@@ -73,8 +77,12 @@ News Tracker::see(Instant now, const ClusterView& view, const std::vector<Cluste
   burst_.origin = origin_of(view);
   job_ = view.job ? view.job->title : "";
   job_seen_ = now;
-  const auto speaker = speaker_of(view.state);
-  speaks_ = speaker.value_or(view.self) == view.self;
+  const bool spoke = std::exchange(speaks_, speaker_of(view.state).value_or(view.self) == view.self);
+  // The peer's burst lacks its own return, and so cannot take the place of this one.
+  const bool hands_over = spoke && !speaks_ && view.state.node(view.self).leaving &&
+                          std::ranges::contains(burst_.items, AlertKind::node, &Notification::kind);
+  std::optional<Burst> last_burst =
+      hands_over ? std::optional{std::exchange(burst_, {.origin = burst_.origin})} : std::nullopt;
   has_peer_ = view.state.joined().size() == 2;
   if (std::ranges::contains(view.state.joined(), view.self)) {
     progress_.handed_over = view.state.nodes.at(view.self).leaving && !speaks_;
@@ -82,10 +90,15 @@ News Tracker::see(Instant now, const ClusterView& view, const std::vector<Cluste
   if (reconnected || !progress_.started) place_cursor(view, history);
   const StatusModel status = status_model(view, plan_of(view));
   burst_.call = call_among(status.reasons);
+  // A node that went off just after it had lost its peer was itself cut off. If the peer is gone, the health says so.
+  const std::string boot = view.state.node(view.self).incarnation.boot.get();
+  const std::string last_boot = boot.empty() ? boot : std::exchange(progress_.boot, boot);
+  const bool has_rebooted = !last_boot.empty() && last_boot != boot;
+  if (has_rebooted) std::erase_if(burst_.items, is_loss);
   const std::uint64_t before = progress_.event;
   for (auto event = std::ranges::upper_bound(history, before, {}, &ClusterEvent::number); event != history.end();
        ++event) {
-    take(*event, view, history);
+    if (!has_rebooted || !is_loss(notification_of(*event, view).value_or(Notification{}))) take(*event, view, history);
     progress_.event = event->number;
     progress_.event_ms = event->unix_ms;
     last_event_ = now;
@@ -93,7 +106,7 @@ News Tracker::see(Instant now, const ClusterView& view, const std::vector<Cluste
   compare_attributes(view);
   compare_health({view.now_unix_ms}, status.health, status.reasons);
   if (reconnected || progress_.event != before || !view.outages.empty()) describe_incidents(view, history);
-  return finish(is_at_rest(view));
+  return last_burst ? News{std::exchange(each_, {}), std::move(last_burst)} : finish(is_at_rest(view));
 }
 
 News Tracker::miss(Instant now, WallTime wall, const Origin& origin) {

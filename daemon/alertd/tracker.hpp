@@ -24,6 +24,7 @@ struct Progress {
   bool handed_over = false;   ///< this node left the cluster cleanly, and the other one reports that
   std::map<std::string, Attributes> attributes = {};  ///< by node
   std::set<std::string> reasons = {};                 ///< of the health, by their keys; see Tracker::reason_memory
+  std::string boot = {};                              ///< of this node
   friend bool operator==(const Progress&, const Progress&) = default;
 };
 

@@ -147,7 +147,8 @@ resource
 	the operation. A failure that has a node fenced is also sent by the other node.
 
 node
-	A node is lost or has left; it has joined. Sent by: The other node.
+	A node is lost or has left; it has joined. Sent by: The other node. A node that was powered off before it could
+	report a loss does not report it after its boot.
 
 fencing
 	A fencing succeeds, fails for a new reason, or is confirmed manually. Sent by: The node that fences.
@@ -166,7 +167,8 @@ attribute
 	A node attribute changes in a way that readers see. Sent by: The coordinator.
 
 summary
-	See below. Sent by: The coordinator, or the node that fences.
+	See below. Sent by: The coordinator, or the node that fences. A coordinator that leaves sends at once what it has
+	collected about the other node.
 
 During a planned job, such as *duet node reboot*, a roll-out or a crash test, the text of each notification says so:
 "server4 is offline: no failover; during the planned reboot of server4". The job need not be the cause. Alertmanager

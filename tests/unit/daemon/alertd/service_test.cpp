@@ -55,4 +55,25 @@ TEST_CASE("service: what is queued or happens while it is stopped is delivered l
   CHECK(rig.run_until([&] { return rig.file("state.json").empty(); }));
 }
 
+TEST_CASE("service: a burst that the other node sends does not stay in the stored state", "[alertd]") {
+  Rig rig;
+  test::PlayedDuetd duetd{*rig.loop};
+  duetd.view = tutorial_view();
+  duetd.view.self = server4;
+  duetd.view.effective.alerts = {{"a", rig.agent("true"), "", {}, {{"summary", "true"}}}};
+  duetd.start();
+  rig.settings.follow = {.path = duetd.path(), .owners = {geteuid()}, .pause = 5ms};
+  rig.settings.save_delay = 5ms;
+  rig.settings.fetch_setup = [&]() -> Result<AlertSetup> { return alert_setup(duetd.view, ""); };
+  const auto service =
+      Service::create(*rig.loop, std::move(*ipc::listen_on_path(rig.directory + "/alertd", 0600)), rig.settings);
+  const auto stored = [&](const char* text) {
+    return rig.run_until([&] { return rig.file("state.json").contains(text); });
+  };
+  REQUIRE(stored(R"("started":true)"));
+  duetd.events.push_back(Told{}.start(server1, "old"));
+  REQUIRE(stored("old on server1"));
+  CHECK(stored(R"("pending":[])"));
+}
+
 }  // namespace duet::alertd

@@ -190,6 +190,32 @@ TEST_CASE("tracker: after a restart it continues where it was, also if numbers a
   CHECK(node.each == Lines{"first on server1: started", "second on server1: started"});
 }
 
+TEST_CASE("tracker: a node that was fenced does not report the loss of its peer after its boot", "[alertd]") {
+  Tracked node{server1};
+  node.told.add(EventKind::node, server4, "", {EventAction::membership, EventResult::lost}, false);
+  const bool was_seen = GENERATE(false, true);
+  if (was_seen) node.run(1);
+  node.each.clear();
+  const bool has_rebooted = GENERATE(false, true);
+  if (has_rebooted) node.view.state.nodes[server1].incarnation.boot = BootId{std::string(64, 'e')};
+  node.restart();
+  node.run(10);
+  CHECK(node.each.size() == (has_rebooted || was_seen ? 0 : 1));
+  CHECK(node.summaries.size() == (has_rebooted ? 0 : 1));
+}
+
+TEST_CASE("tracker: a coordinator that leaves just after its peer has returned sends that summary", "[alertd]") {
+  Tracked node{server1};
+  node.told.add(EventKind::node, server4, "", {EventAction::join, EventResult::ok}, false);
+  node.run(1);
+  node.view.state.nodes[server1].leaving = true;
+  node.run(1);
+  REQUIRE(node.summaries.size() == 1);
+  CHECK_THAT(node.summaries[0], Catch::StartsWith("server4: "));
+  node.run(100);
+  CHECK(node.summaries.size() == 1);
+}
+
 TEST_CASE("tracker: it begins after the commit that has started it", "[alertd]") {
   Told told;
   told.start(server1, "before");
