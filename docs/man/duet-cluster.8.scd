@@ -33,9 +33,8 @@ examples, add *--help* to a command.
 *duet node reboot* _NODE_ | --all [--expires-after=_TIME_] [--force] | --status | --cancel
 	Move the services, reboot the node and wait for Health OK; with *--all*, both nodes in turn. It needs Health OK, and
 	respects the blocking locks of logind. The node rejoins once, even if the cluster does not start at boot there.
-	*--force* accepts that a service with no
-	other node stops meanwhile. The job goes on without this command, and ends at the first problem. See
-	/usr/share/doc/duet/guides/maintenance.md.
+	*--force* accepts that a service with no other node stops meanwhile. The job goes on without this command, and ends
+	at the first problem. See /usr/share/doc/duet/guides/maintenance.md.
 
 *duet node attribute* [_NODE_] [--name _N_] | _NODE_ name=value...
 	Show or set node attributes. An empty value removes the attribute.

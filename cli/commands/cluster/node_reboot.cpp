@@ -139,13 +139,10 @@ Outcome<Exit> node_reboot(Shell& shell, const Invocation& call) {
     return failure({.what = "a node has not finished examining its readiness", .fix = "duet status"});
   const auto view = DUET_TRY(shell.view());
   auto planned = DUET_TRY(plan_reboots(*view, call));
-  const auto checked = ask_reboot(shell, planned.runner, RebootVerb::check, planned.job);
-  // duet-admind lets a service stop that may run only on the rebooted node, and nothing else.
+  // Whether a service may stop is for the guard to say.
+  planned.job.force = true;
+  DUET_TRY(ask_reboot(shell, planned.runner, RebootVerb::check, planned.job));
   planned.job.force = !would_refuse(shell, call, Check::outage, Weight::flaw);
-  if (!checked && planned.job.force) {
-    DUET_TRY(ask_reboot(shell, planned.runner, RebootVerb::check, planned.job));
-  }
-  DUET_TRY(judge(shell, call, as_flaw(Check::outage, checked)));
   const auto preview = DUET_TRY(approve_leaves(shell, call, planned));
   const std::string sequence = planned.target + (planned.job.both ? ", then " + planned.runner : "");
   if (call.has("dry-run")) return only_shown(shell, formatted("{}Would reboot {}.", preview, sequence));

@@ -28,9 +28,13 @@ constexpr Duration reload_patience = 15s;
 /// Enough for the slowest test that is allowed, after an examination that was under way.
 constexpr Duration fresh_report_limit = 1min;
 
-const NodeState& target_in(const ClusterView& view) {
+NodeId target_id(const ClusterView& view) {
   const auto other = std::ranges::find_if(view.effective.nodes, [&](const Node& one) { return one.id != view.self; });
-  return view.state.node(other == view.effective.nodes.end() ? NodeId{} : other->id);
+  return other == view.effective.nodes.end() ? NodeId{} : other->id;
+}
+
+const NodeState& target_in(const ClusterView& view) {
+  return view.state.node(target_id(view));
 }
 
 /// The service runs, but the other node may not take it over.
@@ -38,14 +42,20 @@ bool is_pinned(const Finding& reason) {
   return reason.code == Code::resource_barred || reason.code == Code::resource_uncovered;
 }
 
+bool runs_on(const ClusterView& view, const ObjectId& service, NodeId node) {
+  return std::ranges::any_of(primitives_of(view.effective, service), [&](const ObjectId& id) {
+    const ResourceOnNode* on = view.state.find(id, node);
+    return on != nullptr && on->may_run;
+  });
+}
+
 /// A server that hangs on the node `left` is no reason to stay there.
-std::optional<Finding> health_fault(ClusterView view, bool accepts_pinned, const std::string& left) {
-  for (const Node& node : view.effective.nodes) {
-    if (node.name == left) view.state.nodes[node.id].fitness.hung.clear();
-  }
+std::optional<Finding> health_fault(ClusterView view, bool may_stop_pinned, NodeId left) {
+  view.state.nodes[left].fitness.hung.clear();
   const Plan plan = plan_of(view);
   for (const Finding& reason : status_model(view, plan).reasons) {
-    if (hinders_planned_work(reason) && !(accepts_pinned && is_pinned(reason))) return reason;
+    const bool is_accepted = is_pinned(reason) && (may_stop_pinned || !runs_on(view, reason.subject, left));
+    if (hinders_planned_work(reason) && !is_accepted) return reason;
   }
   if (plan.operations.empty()) return std::nullopt;
   return Finding{.text = plan.operations.front().resource + " is being started or stopped"};
@@ -142,9 +152,9 @@ Result<void> RebootRun::await(const Condition& condition, int looks) {
 
 /// Each node has warnings of its own, so both are asked.
 std::optional<Finding> RebootRun::unhealthy(const ClusterView& view) {
-  if (auto fault = health_fault(view, job_.force, target_)) return fault;
+  if (auto fault = health_fault(view, job_.force, target_id(view))) return fault;
   const auto other = view_on(target_);
-  return other ? health_fault(*other, job_.force, target_) : Finding{.text = other.error().what};
+  return other ? health_fault(*other, job_.force, target_id(view)) : Finding{.text = other.error().what};
 }
 
 /// The health names a file that differs only after minutes, but the services would use it at once.

@@ -160,7 +160,9 @@ def test_a_pinned_service_and_a_reload(c):
     c.duet("server1", "resource create app ocf:heartbeat:Dummy")
     c.duet("server1", "constraint location app avoids server1")
     c.wait_started("app", "server4")
-    c.refused("node reboot server4", "--force")
+    for nodes, code in (("server4", 107), ("--all", 107), ("server1", 0)):
+        tried = c.duet("server1", f"node reboot {nodes} --dry-run", check=False)
+        expect(tried.returncode == code and (code == 0 or "--force" in tried.stderr), f"{nodes}: {tried}")
     with _start(c, "server1", "server4 --force") as command:
         c.wait(lambda: not c.is_online("server4"), 60, "server4 leaves")
         c.sh("server1", "systemctl reload duetd")

@@ -134,6 +134,11 @@ TEST_CASE("node reboot: the reboot needs Health OK, a recorded leave and a servi
     stage.force = GENERATE(false, true);
     expected = stage.force ? "leave reboot done" : "| server4 is not rebooted: the health is not OK";
   }
+  SECTION("a service that may run only on the node that stays") {
+    stage.view.effective.locations.push_back({"ban", "hagroup", server4, Score::minus_infinity()});
+    stage.serve_on(server1);
+    expected = "leave reboot done";
+  }
   SECTION("no record") {
     after_leave = [&] { stage.target().evidence.reset(); };
   }
