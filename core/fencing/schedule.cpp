@@ -192,7 +192,8 @@ Duration back_off(const Slots& slots, std::uint32_t failures) {
   if (mutant::active("M22") && failures >= 5) return 24h;
   const Duration doubled = limits::fence_backoff_first * (1 << (std::clamp(failures, 1U, 16U) - 1));
   const Duration for_slot = slots.exist() && !mutant::active("TM3") ? slots.round() : Duration{0};
-  return std::clamp(limits::fence_backoff_max - for_slot, limits::fence_backoff_first, doubled);
+  // A round of long slots leaves nothing of that, and an attempt at a silent device fails without a wait for a slot.
+  return std::min(doubled, std::max(limits::fence_backoff_max - for_slot, 4 * limits::fence_backoff_first));
 }
 
 }  // namespace
