@@ -111,6 +111,19 @@ TEST_CASE("account: a stop after a command may name a failure only if there was 
   CHECK_FALSE(is_untrue(lines));
 }
 
+TEST_CASE("account: a stop after a command may have another cause if a fault has just ended", "[checker][S27]") {
+  const auto after_fault = [](const std::string& length_ms) {
+    return is_untrue({{10, "-- fault fault=run-full target=n2 length_ms=" + length_ms},
+                      {50, "n1/a admin_req client=1 what=edit"},
+                      {50, "n1/a op_begin resource=r action=stop"},
+                      {50, "n1/a truth_down resource=r"},
+                      {55, "n1/a truth_up resource=r"},
+                      record_line("down_ms=50000 lasted_ms=5000 cause=rule")});
+  };
+  CHECK_FALSE(after_fault("20000"));
+  CHECK(after_fault("19900"));
+}
+
 TEST_CASE("account: a record may be missing only if each witness has ended before it was safe", "[checker][S27]") {
   const auto ends = [](int second, const char* node) {
     return std::pair<const int, std::string>{second, formatted("{} proc_exit process=duetd", node)};

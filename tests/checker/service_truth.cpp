@@ -163,6 +163,7 @@ void ServiceTruth::on_fault(Duration now, const TraceEvent& event) {
   const bool leaves = fault == "stop-duetd" || fault == "shutdown" || event.get("target").starts_with("L11");
   if (fault != "phase" || leaves) on_stimulus(now, leaves ? "reboot" : "");
   if (fault != "phase") slowed_.add(now, fault_end(now, event));
+  if (fault != "phase" && !leaves) fault_ends_.add(fault_end(now, event), fault_end(now, event));
   if (fault == "stall-duetd") dismiss_witness(now, event.get("target") == "n2" ? 2 : 1);
 }
 
@@ -202,7 +203,8 @@ void ServiceTruth::on_operation(Duration now, const TraceEvent& event) {
     service.outages.back().has_failure = true;
     if (action == "start" && is_own) service.outages.back().start_failed = true;
   }
-  const bool is_clear = now - stimulus_at_ <= stimulus_acts_within && now - other_stimulus_at_ > stimulus_lingers;
+  const bool is_clear = now - stimulus_at_ <= stimulus_acts_within && now - other_stimulus_at_ > stimulus_lingers &&
+                        !fault_ends_.touches(now - stimulus_lingers, now);
   refresh(now, {begins ? OutageKind::stop : OutageKind::failure, event.node, now, is_clear ? stimulus_ : ""});
 }
 

@@ -97,6 +97,7 @@ class ServiceTruth {
   std::array<bool, 3> lacks_executor_{};
   Spans apart_;
   Spans slowed_;
+  Spans fault_ends_;
   Spans misled_;
   std::optional<Duration> misled_since_;
   Duration closed_{0};

@@ -166,7 +166,8 @@ void IncidentLog::follow_loss(NodeId peer) {
   loss.failed_fencings = std::max(loss.failed_fencings, events_.failed_fencings(peer));
   const bool is_down = loss.end != NodeLoss::End::pending && loss.end != NodeLoss::End::returned;
   for (auto& [service, track] : tracks_) {
-    if (!track.open || !may_run_on(service, peer) || track.node != peer) continue;
+    if (!track.open || !may_run_on(service, peer) || (track.node != peer && is_single(services_->at(service))))
+      continue;
     track.open->is_of_loss = true;
     if (loss_->follows_failure() && !loss_origin_) loss_origin_ = track.open->origin;
   }
@@ -201,6 +202,11 @@ bool IncidentLog::is_cluster_stopping() const {
   });
 }
 
+/// Otherwise it has an instance on each node.
+bool IncidentLog::is_single(const Members& members) const {
+  return members.front().promoted || config_.effective().clone_around(members.front().primitive.id) == nullptr;
+}
+
 bool IncidentLog::may_run_on(const ObjectId& service, NodeId node) const {
   const ResourceOnNode* first = state_.find(services_->at(service).front().primitive.id, node);
   return first != nullptr && first->may_run;
@@ -230,10 +236,10 @@ void IncidentLog::add_lost_services(NodeId peer, bool is_down) {
     Track& track = tracks_[service];
     // What this process has never seen may have run on the lost node. The events tell that sooner than the probes.
     const ObjectId& first = members.front().primitive.id;
-    const bool is_single = members.front().promoted || config_.effective().clone_around(first) == nullptr;
-    const bool is_unseen = !track.node && !knows_places_ &&
-                           (is_down ? is_down_everywhere(members)
-                                    : is_down_on(members, self()) || (is_single && last_places_.of(first) == peer));
+    const bool is_unseen =
+        !track.node && !knows_places_ &&
+        (is_down ? is_down_everywhere(members)
+                 : is_down_on(members, self()) || (is_single(members) && last_places_.of(first) == peer));
     const bool was_there = track.node == peer && (!track.served.empty() || may_run_on(service, peer));
     if (track.open || track.is_resting || (!is_unseen && !was_there)) continue;
     if (serving_node(members, track) == self()) continue;
@@ -364,7 +370,7 @@ void IncidentLog::count_unseen(const Members& members, Open& open) const {
       const ResourceOnNode* on = state_.find(member.primitive.id, node.id);
       const bool may_serve =
           on != nullptr && !on->pending && (on->activity == Activity::failed || on->promotion == Promotion::failed);
-      return state_of(member, node.id) >= MemberState::mute && !may_serve;
+      return state_of(member, node.id) >= MemberState::mute && !may_serve && !member.is_left_alone;
     });
   };
   open.is_sure = std::ranges::all_of(config_.effective().nodes, is_certainly_down) || mutant::active("IL1");
@@ -400,7 +406,9 @@ void IncidentLog::follow_serving(const Members& members, Track& track, NodeId no
 }
 
 void IncidentLog::follow_open(const ObjectId& service, Track& track) {
-  const Open& open = *track.open;
+  Open& open = *track.open;
+  // The node has returned without it.
+  if (open.heard_again && has_peer() && is_down_on(services_->at(service), *config_.peer())) open.heard_again.reset();
   const bool is_peer_older = heartbeat_.peer_joined_at().value_or(now()) < started_;
   const bool has_peer_seen_it = open.is_guess && (is_peer_older || book_.was_told(service, Instant{}));
   // With `cluster stop --all`, one node begins to hand its services over before the other one leaves too.
@@ -486,6 +494,9 @@ void IncidentLog::follow_unfinished(const ObjectId& service, const Members& memb
     const Origin origin{instant_of(outage.began_ms), outage.began_ms, outage.cause};
     const bool is_of_loss = track.open && track.open->is_of_loss;
     if (track.open) withdraw(track);
+    const std::vector<Node>& nodes = config_.effective().nodes;
+    const auto last = std::ranges::find(nodes, outage.to.empty() ? outage.from : outage.to, &Node::name);
+    if (!track.node && last != nodes.end()) track.node = last->id;
     track.open = {.record = std::move(outage),
                   .origin = origin,
                   .since = since,

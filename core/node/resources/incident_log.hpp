@@ -94,6 +94,7 @@ class IncidentLog : public Component {
   [[nodiscard]] bool do_all_leave() const;
   [[nodiscard]] bool is_cluster_stopping() const;
   [[nodiscard]] bool hears_all() const;
+  [[nodiscard]] bool is_single(const Members& members) const;
   [[nodiscard]] bool may_run_on(const ObjectId& service, NodeId node) const;
   [[nodiscard]] const Fitness& fitness_of(NodeId node) const;
   [[nodiscard]] MemberState state_of(const ServiceMember& member, NodeId node) const;

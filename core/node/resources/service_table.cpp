@@ -10,6 +10,7 @@
 #include "core/model/config/members.hpp"
 #include "core/model/config/stateless.hpp"
 #include "core/model/config/temporary_stop.hpp"
+#include "core/model/options/maintenance.hpp"
 #include "core/policy/check_state.hpp"
 
 namespace duet::node {
@@ -26,6 +27,7 @@ std::vector<ServiceMember> enabled_members(const ClusterConfig& config, const Cl
     const ResourceOptions options = resource_options(config, cluster, primitive, config.group_of(id));
     if (options.stopped && !is_held) break;  // those behind it stop too
     members.push_back({primitive, clone && clone->promotable && clone->promoted_max > 0 && !options.unpromoted});
+    members.back().is_left_alone = is_partly_left_alone(config, cluster, {id});
   }
   return members;
 }

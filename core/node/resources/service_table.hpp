@@ -12,8 +12,9 @@ namespace duet::node {
 
 struct ServiceMember {
   Primitive primitive;
-  bool promoted = false;      ///< it serves only in the promoted role
-  bool is_stateless = false;  ///< a node that boots alone may start it
+  bool promoted = false;       ///< it serves only in the promoted role
+  bool is_stateless = false;   ///< a node that boots alone may start it
+  bool is_left_alone = false;  ///< on some node, so an administrator may start it there unnoticed
 };
 /// By service, what its clients need: its enabled members in their order, then the clones that it follows. A disabled
 /// service is not listed, but one that a command has stopped for a while is.
