@@ -167,6 +167,9 @@ TraceText rules_text(const ClusterConfig& config) {
   text.merge(clones_text(config));
   for (const StatelessService& service : stateless_services(config))
     text["stateless"] += formatted("{}>{};", join(service.members, ","), join(service.addresses, ","));
+  for (const UnfencedService& service : unfenced_services(config)) {
+    if (!service.is_marked && service.is_harmless_twice) text["unfenced"] += join(service.addresses, ",") + ",";
+  }
   if (const auto clones = stateless_clones(config); !clones.empty()) text["stateless_clones"] = join(clones, ",");
   return text;
 }

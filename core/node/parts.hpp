@@ -106,7 +106,7 @@ struct ResourceParts {
                              retries,  software};
   CarrierLoss carrier{services, base.heartbeat};
   ScriptOrders scripts{services, config.attributes};
-  StatelessTakeover stateless{services, writer};
+  StatelessTakeover stateless{services, writer, base.filter};
   MonitorScheduler monitors{services, config.resources, base.planner, software, carrier, stateless};
   UnitGates unit_gates{services};
 };

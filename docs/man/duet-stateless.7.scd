@@ -79,6 +79,7 @@ addresses; then it sends one for each.
 Nothing is taken over without fencing:
 
 - without corosync, or on a node that has lost the vote of a quorum device;
+- while the *duetd* of the other node runs, but the two cannot work together;
 - while corosync still sees the other machine, and only its *duetd* is gone. If no fencing can come, this ends after
   30 s;
 - if the cluster, a node or a member of the service was in maintenance or unmanaged at the loss;

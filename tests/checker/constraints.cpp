@@ -111,7 +111,9 @@ class RightOrder final : public Checker {
   /// S26: after a takeover, an address that both nodes have is removed before anything else.
   [[nodiscard]] bool is_surplus_address(NodeNumber node, const std::string& resource) const {
     const std::vector<std::string>* addresses = model_.stateless_addresses(node, resource);
-    return addresses != nullptr && std::ranges::count(*addresses, resource) > 0 && model_.is_taken_over(resource) &&
+    const bool is_address =
+        addresses != nullptr ? std::ranges::contains(*addresses, resource) : model_.is_unfenced_address(node, resource);
+    return is_address && model_.is_taken_over(resource) &&
            (model_.is_up(resource, 3 - node) || died_.contains({resource, 3 - node}));
   }
   void before_stop(Duration now, const TraceEvent& event, const std::string& resource) {

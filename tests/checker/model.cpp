@@ -159,11 +159,14 @@ void ClusterModel::follow_takeovers(const TraceEvent& event) {
   }
   for (std::string& id : split(event.get("stateless_clones"), ','))
     stateless_clones_.emplace(event.get("hash"), std::move(id));
-  if (stateless_.empty() || event.kind != TraceKind::op_begin || event.get("action") != "start") return;
+  for (std::string& id : split(event.get("unfenced"), ',')) unfenced_.emplace(event.get("hash"), std::move(id));
+  if (event.kind != TraceKind::op_begin || event.get("action") != "start") return;
   const std::string resource{event.get("resource")};
   // With fencing disabled the peer only counts as down, and its return is handled as after any takeover.
   const bool has_no_proof = is_lone_start(event) || event.get("evidence").starts_with("off-");
-  if (may_take_over(event.node, resource) || (has_no_proof && is_stateless(event.node, resource))) {
+  if (event.get("evidence").starts_with("off-") && is_unfenced_address(event.node, resource)) {
+    taken_over_.insert(resource);
+  } else if (may_take_over(event.node, resource) || (has_no_proof && is_stateless(event.node, resource))) {
     taken_over_.insert(resource);
     if (!node(event.node).has_met_peer) lone_copies_.emplace(resource, event.node);
   } else if (!is_beside_unfenced(event.node) && !is_taken_over_unseen(event.node, resource)) {
@@ -215,6 +218,10 @@ bool ClusterModel::is_stateless(NodeNumber id, const std::string& resource) cons
   return std::ranges::any_of(in_force(now_, id), [&](const std::string& hash) {
     return stateless_.contains({hash, resource}) || stateless_clones_.contains({hash, resource});
   });
+}
+
+bool ClusterModel::is_unfenced_address(NodeNumber id, const std::string& resource) const {
+  return unfenced_.contains({node(id).disk.committed, resource});
 }
 
 bool ClusterModel::may_take_over(NodeNumber id, const std::string& resource) const {
@@ -269,8 +276,9 @@ void ClusterModel::on(Duration now, const TraceEvent& event) {
       node.daemon = event.kind == TraceKind::proc_start;
       node.daemon_changed = now;
       node.daemon_met_peer = false;
-      // A node that has left the cluster starts anew, as after a boot.
-      if (event.get("clean") == "yes" && event.get("why") == "stopped") node.has_met_peer = node.lost_peer = false;
+      // A node on which the cluster was stopped starts anew, as after a boot.
+      if (event.get("clean") == "yes" && event.get("why").starts_with("stop"))
+        node.has_met_peer = node.lost_peer = false;
       node.joined.clear();
       node.greeted.clear();
       node.end_view(now);

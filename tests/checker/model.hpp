@@ -140,6 +140,8 @@ class ClusterModel {
   [[nodiscard]] bool is_on_its_own(NodeNumber id) const;
   /// A member of a stateless service or a stateless clone, by any configuration in force.
   [[nodiscard]] bool is_stateless(NodeNumber id, const std::string& resource) const;
+  /// Fencing is disabled, and the address is part of a service that is harmless twice without being marked so.
+  [[nodiscard]] bool is_unfenced_address(NodeNumber id, const std::string& resource) const;
   /// S26: the node may start the resource without evidence, if nobody answers for its addresses.
   [[nodiscard]] bool may_take_over(NodeNumber id, const std::string& resource) const;
   /// From such a start until the next one that needs no such leave. Only then may both nodes run the resource.
@@ -170,6 +172,7 @@ class ClusterModel {
   /// By the hash of a configuration and a member of a stateless service: its addresses.
   std::map<std::pair<std::string, std::string>, std::vector<std::string>> stateless_;
   std::set<std::pair<std::string, std::string>> stateless_clones_;  ///< with the hash, too
+  std::set<std::pair<std::string, std::string>> unfenced_;          ///< likewise
   std::set<std::string> taken_over_;
   std::set<Place> lone_copies_;  ///< from the beginning of a start on a node that has not met its peer
   Duration now_{0};

@@ -108,6 +108,8 @@ class UnansweredStart final : public Checker {
     for (const std::string& address : *addresses) {
       // A node that believes it has the address asks nobody, but it does ask before it starts that address.
       if (address != resource && (held_.contains({address, node}) || model_.is_up(address, node))) continue;
+      // An emergency change may have disabled it, and the trace has no such configuration.
+      if (address != resource && model_.node(node).disk.overridden && !heard_.contains({address, node})) continue;
       const Heard& heard = heard_[{address, node}];
       const Silence& silence = may_ignore_peer(now, node) ? heard.of_strangers : heard.of_all;
       if (!silence.holds(now)) {

@@ -195,4 +195,30 @@ TEST_CASE("S26: an address is also surplus after a takeover with fencing disable
               "off", "E3");
 }
 
+TEST_CASE("S26: so is one without a mark, if its service is harmless twice", "[checker][S26]") {
+  const auto trace = [](const std::string& unfenced, const std::string& evidence) {
+    std::string text = "5 -- config hash=h groups=ip,web;\n";
+    for (const std::string node : {"n1/a", "n2/b"}) {
+      text += "5 " + node + " commit_durable step=entry hash=h groups=ip,web; unfenced=" + unfenced + "\n5 " + node +
+              " commit_durable step=committed hash=h\n";
+    }
+    return text + "6 n2/b truth_up resource=ip\n6 n2/b truth_up resource=web\n" +
+           "12 n1/a op_begin resource=ip action=start op=3.1.1 mode=inplace evidence=" + evidence + "-1-a-1-1\n" +
+           "13 n1/a truth_up resource=ip\n60 n2/b exec_begin resource=ip action=stop\n";
+  };
+  check_limit("S14", trace("@", "off"), "ip,", "other,");
+  check_limit("S14", trace("ip,", "@"), "off", "E3");
+}
+
+TEST_CASE("S26: after an emergency change, another address of the service may be left unasked", "[checker][S26]") {
+  const auto trace = [](const std::string& step, const std::string& asked, const std::string& started) {
+    return stateless_pair() + "7 n1/a commit_durable step=" + step + "\n" + loses_peer +
+           "11 n1/a decision rule=address_heard what=answered resource=" + asked +
+           "\n12 n1/a op_begin action=start op=3.1.1 mode=inplace resource=" + started + "\n";
+  };
+  check_limit("S26", trace("@", "other", "web"), "override", "other");
+  check_limit("S26", trace("override", "@", "web"), "other", "ip");
+  check_limit("S26", trace("override", "other", "@"), "web", "ip");
+}
+
 }  // namespace duet::checker

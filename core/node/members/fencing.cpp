@@ -122,6 +122,7 @@ void FenceController::report(const FencerNote& note) {
       return step_.trace(TraceKind::fence_delay, text);
     case FencerNote::Kind::dispatch:
       step_.log(Level::notice, formatted("fencing {} through {}, try {}", target, note.device, note.attempt));
+      peer_.power_off_sent();
       text["action"] = "off";
       text["run"] = std::to_string(runs_.counter() - 1);
       step_.trace(TraceKind::fence_dispatch, text);

@@ -121,6 +121,14 @@ void AddressQuestions::forget_all() {
   ties_.reset();
 }
 
+void AddressQuestions::forget_answers() {
+  if (std::erase_if(heard_, [](const auto& one) { return one.second.last.hearing == Hearing::answered; }) > 0) {
+    asked_at_.reset();
+    next_question_ = {};
+  }
+  for (auto& [id, heard] : heard_) heard.answered = heard.stranger = std::nullopt;
+}
+
 void AddressQuestions::forget_silences() {
   asked_at_.reset();
   next_question_ = {};

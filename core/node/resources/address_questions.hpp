@@ -45,6 +45,8 @@ class AddressQuestions : public Component {
   [[nodiscard]] bool is_tied(const ObjectId& unit) const;
   void forget(const ObjectId& address) { heard_.erase(address); }
   void forget_all();
+  /// The machine that has answered may be off now, so the next question is due, and its silence counts at once.
+  void forget_answers();
 
   void on_pause() override { forget_silences(); }
   void on_executor_connected(const ExecWelcome& /*welcome*/) override { forget_silences(); }

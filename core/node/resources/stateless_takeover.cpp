@@ -86,8 +86,12 @@ void StatelessTakeover::heard(const AddressesHeard& reply) {
 StatelessTakeover::Peer StatelessTakeover::where_is(NodeId peer) {
   const NodeState& node = state_.node(peer);
   const bool is_proven = node.evidence && !is_assumed_down(node);
-  if (std::exchange(was_proven_, is_proven) != is_proven || node.membership != Membership::absent)
-    absent_since_.reset();
+  if (std::exchange(was_proven_, is_proven) != is_proven || node.membership != Membership::absent) {
+    // A slow device confirms a power-off so late that the next boot may be serving.
+    const std::optional<Instant> sent = peer_.take_power_off();
+    absent_since_ = is_proven && node.evidence->kind == EvidenceKind::fenced ? sent : std::nullopt;
+    if (is_proven) questions_.forget_answers();
+  }
   if (node.membership != Membership::absent) {
     const auto heard = peer_.last_heard(peer);
     if (!heard || node.membership != Membership::joined) return Peer::present;
@@ -104,6 +108,8 @@ StatelessTakeover::Peer StatelessTakeover::where_is(NodeId peer) {
   if (!view_.in_group(self()) || !view_.knows_machines()) return Peer::doubtful;
   if (node.unclean && peer_.saw_machine_loss() && peer_.had_common_join() && !view_.waits_for_all())
     return view_.may_decide() ? Peer::lost : Peer::doubtful;
+  const bool has_lost_vote = peer_.met_earlier() && !view_.is_quorate() && !view_.waits_for_all();
+  if (has_lost_vote || filter_.blocked().contains(peer)) return Peer::doubtful;
   if (node.unclean && !view_.sees(peer)) return Peer::unseen;
   // corosync has its machine. With a fence device, it would be fenced after this time.
   return !can_fencing_come(peer) && has_waited(limits::peer_silence) ? Peer::unseen : Peer::doubtful;

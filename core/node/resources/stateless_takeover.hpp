@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "core/model/config/stateless.hpp"
+#include "core/node/base/trust.hpp"
 #include "core/node/resources/peer_life.hpp"
 #include "core/node/resources/split_witness.hpp"
 #include "core/node/resources/takeover_rehearsal.hpp"
@@ -18,9 +19,10 @@ namespace duet::node {
 
 class StatelessTakeover : public Component {
  public:
-  StatelessTakeover(Services& services, StateWriter& writer)
+  StatelessTakeover(Services& services, StateWriter& writer, const MessageFilter& filter)
       : Component{services},
         writer_{writer},
+        filter_{filter},
         executor_{services.executor},
         fencer_{services.fencer},
         questions_{services},
@@ -80,6 +82,7 @@ class StatelessTakeover : public Component {
   void announce(NodeId peer);
 
   StateWriter& writer_;
+  const MessageFilter& filter_;
   const Executor& executor_;
   const Fencer& fencer_;
   AddressQuestions questions_;
@@ -88,7 +91,7 @@ class StatelessTakeover : public Component {
   TakeoverRehearsal rehearsal_;
   std::optional<Known> known_;  ///< computed on first use
   Peer peer_is_ = Peer::present;
-  std::optional<Instant> absent_since_;  ///< or since the evidence, if there is a proof
+  std::optional<Instant> absent_since_;  ///< or since the power-off or other proof
   bool was_proven_ = false;
   std::set<ObjectId> unannounced_;  ///< addresses of which the neighbours may have learnt the peer's copy
 };
