@@ -210,6 +210,24 @@ TEST_CASE("fencing exemptions: a retry has no lead over a node that stood still 
   check_limit("S5", "@ -- fault target=n2 length_ms=20000 fault=stall-duetd" + rest, "240.1", "239.9");
 }
 
+TEST_CASE("fencing exemptions: nor has a node that is held up beside such a late one", "[checker][S5]") {
+  const std::string lost = loses_b("250") + "250 n1/a view corosync=1 quorate=yes\n";
+  const std::string race = against_b("299", "fence_dispatch cause_kind=lost") + kill_each_other();
+  for (const std::string delay : {"280 n1/a resume\n", "280 n1/a proc_start process=duet-execd\n"}) {
+    for (const std::string late : {"249 n2/b pause\n", "249 n2/b proc_exit process=duetd\n"}) {
+      check_limit("S5", ("@" + lost).append(delay).append(race), late, "");
+      check_limit("S5", (late + lost).append("@").append(race), delay, "");
+    }
+  }
+}
+
+TEST_CASE("fencing exemptions: an order that outlasts a pause or a meeting cannot be called back", "[checker][S5]") {
+  const std::string order = fences_b("298", "lost");
+  check_limit("S5", "297 n1/a resume\n" + order + "299 @ resume\n" + kill_each_other(), "n1/a", "n2/b");
+  const std::string meets = "299 n1/a view members=1,2 ring=9\n";
+  check_limit("S5", order + meets + kill_each_other("lost", "took_ms=2000 retried_ms=@"), "900", "1100");
+}
+
 TEST_CASE("fencing exemptions: a false off excuses a race only if it is trusted", "[checker][S5]") {
   const std::string trace =
       "298 n1/a dev_result action=status rc=2 @\n" + against_b("299", "fence_dispatch") + kill_each_other();

@@ -22,7 +22,10 @@ class OneWinner final : public Checker {
     switch (event.kind) {
       case TraceKind::proc_start:
         if (event.get("process") == "duetd") started(event);
-        return;
+        return delayed(event);
+      case TraceKind::resume:
+        boots_[event.boot].resumed = now;
+        return delayed(event);
       case TraceKind::fence_cause:
         return raised(event);
       case TraceKind::view:
@@ -63,8 +66,10 @@ class OneWinner final : public Checker {
   /// What has happened since this boot last saw both nodes as members.
   struct Split {
     bool has_cause = false;
-    bool peer_is_late = false;  ///< the peer was paused or stalled when this boot lost it
-    bool has_no_lead = false;   ///< an attempt has failed after the late peer had begun to count its own slots
+    bool has_loss = false;
+    bool peer_is_late = false;  ///< the peer was paused, stalled or without duetd when this boot lost it
+    /// An attempt has failed after the late peer had begun to count its own slots, or this boot was held up too.
+    bool has_no_lead = false;
   };
   struct Boot {
     Split split;
@@ -72,6 +77,8 @@ class OneWinner final : public Checker {
     Request request;
     std::string asleep_at_start;  ///< the boot of the peer, if that was paused when this duetd started
     Duration stalled_until{0};    ///< corosync or duetd stands still, so a loss is noticed only then
+    Duration resumed{0};
+    Duration met{0};  ///< its last view of both nodes
     std::string killer;
     Order fatal;  ///< the killer's order
   };
@@ -97,16 +104,26 @@ class OneWinner final : public Checker {
   }
 
   void viewed(Duration now, const TraceEvent& event) {
-    Split& split = boots_[event.boot].split;
-    if (event.get("members") == "1,2") split = {};
-    if (event.get("left").empty()) return;
+    Boot& self = boots_[event.boot];
+    if (event.get("members") == "1,2") self.met = now;
+    if (event.get("members") == "1,2") self.split = {};
+    if (event.get("corosync") == "1,2") self.split.has_loss = false;
+    const bool lacks_machine = event.get("corosync") == "1" || event.get("corosync") == "2";
+    const bool is_loss = lacks_machine && !std::exchange(self.split.has_loss, true);
+    if (event.get("left").empty() && !is_loss) return;
     const NodeModel& peer = model_.node(3 - event.node);
-    if (peer.paused || now < boots_[peer.boot].stalled_until) split.peer_is_late = true;
+    const bool is_deaf = is_loss && peer.on && peer.view.empty();
+    if (peer.paused || is_deaf || now < boots_[peer.boot].stalled_until) self.split.peer_is_late = true;
+  }
+
+  void delayed(const TraceEvent& event) {
+    Split& split = boots_[event.boot].split;
+    split.has_no_lead = split.peer_is_late;
   }
 
   void attempt_failed(const TraceEvent& event) {
     Split& split = boots_[event.boot].split;
-    split.has_no_lead = split.peer_is_late && boots_[std::string{event.get("target_boot")}].split.has_cause;
+    if (boots_[std::string{event.get("target_boot")}].split.has_cause) split.has_no_lead = split.peer_is_late;
   }
 
   void dispatched(Duration now, const TraceEvent& event) {
@@ -135,7 +152,8 @@ class OneWinner final : public Checker {
   }
 
   /// Finds the request that caused a power-off. The simulator reports its age; on real nodes the newest is assumed.
-  [[nodiscard]] static Order order_behind(Duration now, const TraceEvent& power_off, const std::vector<Order>& orders) {
+  [[nodiscard]] static Order order_behind(Duration now, const TraceEvent& power_off, const Boot& killer) {
+    const std::vector<Order>& orders = killer.orders;
     const Duration given = now - std::chrono::milliseconds{number(power_off, "took_ms")};
     const auto later = std::ranges::upper_bound(orders, given, {}, &Order::dispatched);
     if (later == orders.begin()) return {};
@@ -143,6 +161,9 @@ class OneWinner final : public Checker {
     // The time in which an agent repeats its request counts against Duet, not as the latency of a slow device.
     const Duration retried = std::chrono::milliseconds{number(power_off, "retried_ms")};
     order.took = now - order.began - retried;
+    // Nobody can call back an agent that was paused with its machine, or a request that the device has accepted.
+    const Duration accepted = order.dispatched + retried;
+    if (killer.resumed > order.dispatched || killer.met > accepted) order.excused = true;
     return order;
   }
 
@@ -162,7 +183,7 @@ class OneWinner final : public Checker {
     Boot& victim = boots_[event.boot];
     victim.killer = why.substr(at + 6);
     const Boot& killer = boots_[victim.killer];
-    victim.fatal = order_behind(now, event, killer.orders);
+    victim.fatal = order_behind(now, event, killer);
     if (killer.killer == event.boot && !may_overlap(victim.fatal, killer.fatal))
       violated(now, formatted("both nodes are powered off, each by the other (n{} last)", event.node));
   }
