@@ -2,7 +2,7 @@
 // S27: the records of incidents agree with what really ran. docs/internals/simulator.md has the tolerances.
 //
 // Its events have the kind `account`, and these values of `what`:
-//   services  services ("group>member,member;"), disabled, tolerant: at each new configuration
+//   services  services ("group>member,member;"), disabled, tolerant, left_alone: at each new configuration
 //   record    service, state, down_ms, lasted_ms, unseen_ms, earlier_ms, began_unseen, cause, lost, failed_starts,
 //             failed_fencings, text: a node has written it, or shows it at a rest
 //   rest      difference: of the nodes' lists of incidents, if any. All that has happened so far is judged now.
@@ -123,12 +123,12 @@ class Account final : public Checker {
     const Duration untold = to - outage.from - told.within(outage.from, to);
     if (untold > slack || (its.empty() && slack == calm_tolerance))
       return violated(now, formatted("{}, and {} ms of that are in no record", what, untold / 1ms));
-    const std::string fault = its.empty() ? "" : fault_in_account(outage, to, its);
+    const std::string fault = its.empty() ? "" : fault_in_account(service, outage, to, its);
     if (!fault.empty()) violated(now, formatted("{}, and {}; {}", what, fault, its.back()->text()));
   }
 
   /// The cause that was injected, what has delayed the recovery, and no doubt without a reason.
-  [[nodiscard]] std::string fault_in_account(const TrueOutage& outage, Duration to,
+  [[nodiscard]] std::string fault_in_account(const TrueService& service, const TrueOutage& outage, Duration to,
                                              const std::vector<const Claim*>& its) const {
     using Kind = TrueOutage::Beginning::Kind;
     const TrueOutage::Beginning& how = outage.beginning;
@@ -167,9 +167,8 @@ class Account final : public Checker {
     const auto is_sure = [&](const Claim& one) {
       return one.span("unseen_ms") < rough_tolerance || one.from < how.at - rough_tolerance;
     };
-    return !truth_.was_calm(how.at, to) || outage.has_failure || any(is_sure)
-               ? ""
-               : "the record has a doubt without a reason";
+    const bool may_doubt = !truth_.was_calm(how.at, to) || how.has_failure || service.left_alone.touches(how.at, to);
+    return may_doubt || any(is_sure) ? "" : "the record has a doubt without a reason";
   }
 
   static constexpr Duration tick_interval_gap = 1250ms;  ///< the last tick before a power loss may be so old

@@ -71,6 +71,15 @@ TEST_CASE("account: a real outage needs a record with its length and cause", "[c
                               {35, "n1/a op_end resource=r action=start status=done rc=1"}})));
 }
 
+TEST_CASE("account: a record may have a doubt in maintenance", "[checker][S27]") {
+  const auto after = [](const std::string& left_alone) {
+    return is_untrue(crash_of_r({{10, "-- account what=services services=r>r,;q>q,; left_alone=" + left_alone},
+                                 record_line("down_ms=30000 lasted_ms=10000 cause=failure unseen_ms=9000")}));
+  };
+  CHECK_FALSE(after("r"));
+  CHECK(after("q"));
+}
+
 TEST_CASE("account: the record of a power loss names the node, unless a failure came first in a split",
           "[checker][S27]") {
   const auto loss = [](const std::string& keys, bool is_split) {

@@ -123,6 +123,7 @@ void ServiceTruth::define(Duration now, const TraceEvent& event) {
   for (auto& [name, service] : services_) {
     const bool is_disabled = lists("disabled", name);
     service.is_tolerant = lists("tolerant", name);
+    service.is_left_alone = lists("left_alone", name);
     if (wanted[name] == service.members && is_disabled == service.is_disabled) continue;
     service.members = wanted[name];
     service.is_disabled = is_disabled;
@@ -137,6 +138,7 @@ void ServiceTruth::close_spans(Duration now) {
   for (TrueService& service : services_ | std::views::values) {
     if (service.sound_since) service.sound.add(*service.sound_since, now);
     if (service.is_disabled) service.disabled.add(closed_, now);
+    if (service.is_left_alone) service.left_alone.add(closed_, now);
   }
   if (misled_since_) misled_.add(*misled_since_, now);
   closed_ = now;
@@ -185,6 +187,8 @@ void ServiceTruth::on_operation(Duration now, const TraceEvent& event) {
   const Place role{promoted_role(place.first), event.node};
   const bool is_good = code == "0" || code == "8" || (action == "reload" && code == "3");
   const bool finds_nothing_new = action == "probe" && code == "7" && !trusted_.contains(place);
+  const bool has_lost_role =
+      !begins && (action == "monitor" || action == "probe") && code == "0" && trusted_.contains(role);
   if (begins || !is_good) {
     trusted_.erase(role);
     if (!begins || action != "demote") trusted_.erase(place);
@@ -195,12 +199,13 @@ void ServiceTruth::on_operation(Duration now, const TraceEvent& event) {
     if (action == "promote" || code == "8") trusted_.insert(role);
     if (action == "probe" && code == "0") trusted_.erase(role);
   }
-  const bool has_failed = !begins && (!is_good || action == "monitor") && !finds_nothing_new;
+  const bool has_failed = !begins && (!is_good || has_lost_role) && !finds_nothing_new;
   if (has_failed) on_stimulus(now, "failure");
   for (TrueService& service : services_ | std::views::values) {
     const bool is_own = std::ranges::contains(service.members, place.first);
+    if (has_failed && service.doubted) service.doubted->has_failure = true;
     if (!has_failed || service.outages.empty() || service.outages.back().to) continue;
-    service.outages.back().has_failure = true;
+    service.outages.back().beginning.has_failure = true;
     if (action == "start" && is_own) service.outages.back().start_failed = true;
   }
   const bool is_clear = now - stimulus_at_ <= stimulus_acts_within && now - other_stimulus_at_ > stimulus_lingers &&

@@ -33,26 +33,28 @@ struct TrueOutage {
     Kind kind{};
     NodeNumber node = 0;
     Duration at{0};
-    std::string cause = {};  ///< of a stop: the only thing that has happened just before; may be empty
-    std::string boot = {};   ///< that went off
-    bool had_died = false;   ///< it ran nowhere even then
+    std::string cause = {};    ///< of a stop: the only thing that has happened just before; may be empty
+    std::string boot = {};     ///< that went off
+    bool had_died = false;     ///< it ran nowhere even then
+    bool has_failure = false;  ///< of any operation since
   };
   Beginning beginning;
   Duration from{0};
   std::optional<Duration> to = {};
   std::bitset<3> witnesses = {};  ///< by number: the duetd that had seen it serve, and has run without a pause since
   bool start_failed = false;
-  bool has_failure = false;     ///< of any operation
   bool fencing_failed = false;  ///< of the boot that went off
 };
 
 struct TrueService {
   std::vector<std::string> members = {};
-  bool is_disabled = false;  ///< wholly or in part
-  bool is_tolerant = false;  ///< Duet is told to ignore a failure
-  Spans sound = {};          ///< it ran on one node, whose agents had said so, and nothing was changing it there
+  bool is_disabled = false;    ///< wholly or in part
+  bool is_tolerant = false;    ///< Duet is told to ignore a failure
+  bool is_left_alone = false;  ///< unmanaged or in maintenance
+  Spans sound = {};            ///< it ran on one node, whose agents had said so, and nothing was changing it there
   Spans redefined = {};
   Spans disabled = {};
+  Spans left_alone = {};
   std::vector<TrueOutage> outages = {};  ///< those that were not judged yet
   std::optional<Duration> sound_since = {};
   std::optional<TrueOutage::Beginning> doubted = {};

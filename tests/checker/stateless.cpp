@@ -29,6 +29,7 @@ class UnansweredStart final : public Checker {
     if (event.kind == TraceKind::decision) follow_questions(now, event);
     if (event.kind == TraceKind::fence_done && event.get("result") == "failed") failed_to_fence_.insert(event.node);
     if (event.kind == TraceKind::join && event.get("step") == "hello") failed_to_fence_.erase(event.node);
+    if (event.kind == TraceKind::commit_durable && event.get("step") == "override") overridden_[event.node] = now;
     if (event.kind == TraceKind::commit_durable && event.get("step") == "entry") {
       if (event.get("devices").empty() || event.get("stonith") == "no") without_fencing_.emplace(event.get("hash"));
     }
@@ -63,6 +64,7 @@ class UnansweredStart final : public Checker {
   struct Heard {
     Silence of_all;
     Silence of_strangers;
+    Duration at{0};
   };
   struct Admind {
     std::optional<Duration> unanswered_since;
@@ -78,6 +80,7 @@ class UnansweredStart final : public Checker {
     }
     if (event.get("rule") != "address_heard") return;
     Heard& heard = heard_[{std::string{event.get("resource")}, event.node}];
+    heard.at = now;
     heard.of_all.note(now, event.get("what") == "silent");
     heard.of_strangers.note(now, event.get("what") == "silent" || event.get("what") == "peer");
   }
@@ -109,8 +112,8 @@ class UnansweredStart final : public Checker {
       // A node that believes it has the address asks nobody, but it does ask before it starts that address.
       if (address != resource && (held_.contains({address, node}) || model_.is_up(address, node))) continue;
       // An emergency change may have disabled it, and the trace has no such configuration.
-      if (address != resource && model_.node(node).disk.overridden && !heard_.contains({address, node})) continue;
       const Heard& heard = heard_[{address, node}];
+      if (address != resource && model_.node(node).disk.overridden && heard.at <= overridden_[node]) continue;
       const Silence& silence = may_ignore_peer(now, node) ? heard.of_strangers : heard.of_all;
       if (!silence.holds(now)) {
         return violated(now, formatted("n{} starts {} without evidence, and has not just heard silence for {}", node,
@@ -125,9 +128,10 @@ class UnansweredStart final : public Checker {
 
   const ClusterModel& model_;
   std::map<Place, Heard> heard_;
-  std::set<Place> held_;                 ///< by the last ordered operation
-  std::set<Place> touched_;              ///< may have run in this boot
-  std::map<NodeNumber, Admind> admind_;  ///< by the node that asks
+  std::set<Place> held_;                       ///< by the last ordered operation
+  std::set<Place> touched_;                    ///< may have run in this boot
+  std::map<NodeNumber, Admind> admind_;        ///< by the node that asks
+  std::map<NodeNumber, Duration> overridden_;  ///< the last emergency change
   std::set<NodeNumber> failed_to_fence_;
   std::set<std::string> without_fencing_;  ///< hashes of configurations
 };

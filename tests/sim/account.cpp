@@ -10,6 +10,7 @@
 #include "core/base/invariant.hpp"
 #include "core/model/config/clone.hpp"
 #include "core/model/config/members.hpp"
+#include "core/model/config/stateless.hpp"
 #include "status/incidents.hpp"
 #include "tests/sim/reader_check.hpp"
 #include "tests/sim/world.hpp"
@@ -58,12 +59,14 @@ void trace_services(World& world, const ClusterConfig& config) {
   std::map<ObjectId, std::string> needs;
   std::string disabled;
   std::string tolerant;
+  std::string left_alone;
   for (const Primitive& primitive : config.primitives) {
     const ObjectId service = outermost(config, primitive.id);
     const ResourceOptions options = resource_options(config, primitive);
     needs[service] += (is_promotable(config, primitive.id) ? checker::promoted_role(primitive.id) : primitive.id) + ',';
     if (options.stopped || options.unpromoted || cluster_options(config).stop_all_resources) disabled += service + ',';
     if (std::ranges::contains(primitive.operations, OnFail::ignore, &Operation::on_fail)) tolerant += service + ',';
+    if (is_partly_left_alone(config, cluster_options(config), {primitive.id})) left_alone += service + ',';
   }
   for (const ColocationConstraint& tie : config.colocations) {
     if (!tie.score.is_infinity() || config.clone(tie.with) == nullptr || is_promotable(config, tie.with)) continue;
@@ -71,11 +74,16 @@ void trace_services(World& world, const ClusterConfig& config) {
     if (config.clone(service) != nullptr) continue;
     needs[service] += needs[tie.with];
     if (tolerant.contains(tie.with + ',')) tolerant += service + ',';
+    if (left_alone.contains(tie.with + ',')) left_alone += service + ',';
   }
   std::string services;
   for (const auto& [service, members] : needs) services += formatted("{}>{};", service, members);
   trace_account(world, {},
-                {{"what", "services"}, {"services", services}, {"disabled", disabled}, {"tolerant", tolerant}});
+                {{"what", "services"},
+                 {"services", services},
+                 {"disabled", disabled},
+                 {"tolerant", tolerant},
+                 {"left_alone", left_alone}});
 }
 
 void trace_outage(World& world, NodeId teller, const OutageRecord& outage) {

@@ -151,7 +151,11 @@ void IncidentLog::read_events() {
   if (!knows_places_ || (loss_ && loss_->record.failed_fencings < events_.failed_fencings(*peer))) follow_loss(*peer);
   for (const ClusterEvent& event : events_.after(last_event_)) {
     last_event_ = event.number;
-    if (event.node == peer) follow_peer(loss_, event, name_of(*peer), events_.fencing_cause(), now());
+    // A node that boots has its peer confirm that it has left in good order. That is no loss.
+    const std::optional<Evidence>& evidence = state_.node(*peer).evidence;
+    const bool has_left = !loss_ && evidence && evidence->kind == EvidenceKind::clean_leave && event.facts &&
+                          event.facts->action == EventAction::down;
+    if (event.node == peer && !has_left) follow_peer(loss_, event, name_of(*peer), events_.fencing_cause(), now());
     if (loss_ && event.step == EventStep::joined && has_peer()) loss_->record.end = NodeLoss::End::returned;
     follow_loss(*peer);
     // A failed check begins its outage before the monitor reports it.
@@ -250,7 +254,10 @@ void IncidentLog::add_lost_services(NodeId peer, bool is_down) {
     OutageRecord& outage = track.open->record;
     outage.began_unseen = outage.began_unseen || (!loss_->silent_since && !loss_->power_off_sent);
     if (has_booted_alone && loss_->is_ended_by_hand()) outage.waited_ms = span_ms(since, loss_->noticed);
-    const Instant heard = std::max(peer_.last_heard(peer).value_or(since), track.restored);
+    // A pause of this node counts as a contact for the peer's timers.
+    const bool was_paused = paused_ && *paused_ >= deafness_.from;
+    const Instant heard =
+        std::max(was_paused ? deafness_.from : peer_.last_heard(peer).value_or(since), track.restored);
     if (since - heard > heartbeat_overdue) outage.earlier_ms = span_ms(heard, since);
   }
 }
@@ -709,10 +716,10 @@ void IncidentLog::count_services(OutageRecord& outage) {
   outage.services = widest_.second = std::max({widest_.second, outage.services, static_cast<std::uint32_t>(count)});
 }
 
-/// A node that waits to fence its peer may itself be the one that is cut off, so it records nothing about the peer.
+/// A node that waits to fence its peer may itself be the one that is cut off, so it records nothing about that loss.
 void IncidentLog::note(Track& track, bool is_for_peer) {
   Open& open = *track.open;
-  if (open.is_of_loss || open.is_migration || open.heard_again) return;
+  if ((open.is_of_loss && open.record.loss) || open.is_migration || open.heard_again) return;
   open.is_noted = true;
   count_services(open.record);
   if (is_for_peer || track.node == self() || !has_peer()) book_.write(record_of(open, now()));

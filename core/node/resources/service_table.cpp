@@ -10,7 +10,6 @@
 #include "core/model/config/members.hpp"
 #include "core/model/config/stateless.hpp"
 #include "core/model/config/temporary_stop.hpp"
-#include "core/model/options/maintenance.hpp"
 #include "core/policy/check_state.hpp"
 
 namespace duet::node {
