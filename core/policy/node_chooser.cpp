@@ -87,25 +87,45 @@ bool can_be_on(const Board& board, std::size_t i, std::size_t node) {
                                      std::ranges::none_of(board.resource(i).colocations, rules_out));
 }
 
-/// Clone instances colocated with resource `i` cannot move, so `i` goes to a node where one of them can run.
-void narrow_by_cloned_followers(const Board& board, std::size_t i, Fit& fit) {
-  std::map<std::string_view, std::pair<std::size_t, Nodes>> clones;
-  std::set<std::string_view> left_alone;
-  for (const std::size_t index : board.resource(i).followers) {
-    const ColocationEdge& edge = board.picture.colocations[index];
-    const Resource& follower = board.resource(edge.resource);
-    if (!edge.score.is_infinity() || edge.on || !follower.home || !follower.options.critical) continue;
-    const ResourceStatus& status = board.status(edge.resource);
-    // Like any unmanaged or blocked follower, such a clone does not attract `i`, and must not be left behind either.
-    if (status.is_manual && status.is_active_on_member) left_alone.insert(follower.id());
-    Nodes& nodes = clones.try_emplace(follower.id(), edge.resource, Nodes(board.nodes())).first->second.second;
-    nodes[*follower.home] = !board.cannot_run[edge.resource] && !board.is_immobile(edge.resource) &&
-                            can_be_on(board, edge.resource, *follower.home);
+/// The instances of a clone that must run beside a leader.
+struct ClonedFollower {
+  Chain instances;
+  Nodes possible;
+  bool is_left_alone = false;  ///< like any unmanaged or blocked follower, it attracts nothing
+};
+
+std::map<std::string_view, ClonedFollower> cloned_followers(const Board& board, const Chain& leaders, bool of_clone) {
+  std::map<std::string_view, ClonedFollower> clones;
+  for (const std::size_t leader : leaders) {
+    for (const std::size_t index : board.resource(leader).followers) {
+      const ColocationEdge& edge = board.picture.colocations[index];
+      const Resource& follower = board.resource(edge.resource);
+      if (!edge.score.is_infinity() || (edge.on && !of_clone) || !follower.home || !follower.options.critical) continue;
+      ClonedFollower& clone = clones.try_emplace(follower.id(), Chain{}, Nodes(board.nodes())).first->second;
+      const ResourceStatus& status = board.status(edge.resource);
+      clone.instances.push_back(edge.resource);
+      clone.is_left_alone = clone.is_left_alone || (status.is_manual && status.is_active_on_member);
+      clone.possible[*follower.home] = !board.cannot_run[edge.resource] && !board.is_immobile(edge.resource) &&
+                                       can_be_on(board, edge.resource, *follower.home);
+    }
   }
-  for (const auto& [id, clone] : clones) {
-    if (left_alone.contains(id)) continue;
-    const Nodes& possible = clone.second;
-    if (has_node(possible) && !fit.narrow([&](std::size_t n) { return possible[n]; }, clone.first)) ++fit.missing;
+  return clones;
+}
+
+/// Clone instances colocated with resource `i` cannot move, so `i` goes to a node where one of them can run. The clones
+/// that follow those come next.
+void narrow_by_cloned_followers(const Board& board, std::size_t i, Fit& fit) {
+  std::vector<Chain> leaders{{i}};
+  std::set<std::string_view> met;
+  for (std::size_t next = 0; next < leaders.size(); ++next) {
+    for (auto& [id, clone] : cloned_followers(board, leaders[next], next > 0)) {
+      if (clone.is_left_alone || !has_node(clone.possible) || !met.insert(id).second) continue;
+      if (fit.narrow([&](std::size_t n) { return clone.possible[n]; }, clone.instances.front())) {
+        leaders.push_back(std::move(clone.instances));
+      } else {
+        ++fit.missing;
+      }
+    }
   }
 }
 
