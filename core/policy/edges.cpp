@@ -82,7 +82,7 @@ class EdgeFinder {
   [[nodiscard]] bool is_surplus_address(std::size_t i, std::size_t node) const {
     const auto place = placed_[i].node;
     return needs_[i].stop[node] && is_contested_address(picture_.resources[i]) && place && place != node &&
-           facts_.at(i, *place).is_active();
+           facts_.at(i, *place).is_active() && !facts_.at(i, *place).state->pending;
   }
 
   /// Clients that still reach the surplus address would otherwise find no service behind it.

@@ -141,6 +141,17 @@ TEST_CASE("account: a record may be missing only if each witness has ended befor
   CHECK(is_untrue(crash_of_r({ends(47, "n1/a"), ends(49, "n2/b")})));
 }
 
+TEST_CASE("account: a witness cannot know the end of an outage on a peer that it has not met again", "[checker][S27]") {
+  const auto back_on = [](const std::string& node) {
+    return is_untrue({{30, "n1/a power_off why=power"},
+                      {30, "n1/a truth_down resource=r"},
+                      {40, node + " truth_up resource=r"},
+                      {60, "n2/b proc_exit process=duetd"}});
+  };
+  CHECK_FALSE(back_on("n1/a"));
+  CHECK(back_on("n2/b"));
+}
+
 TEST_CASE("account: the nodes tell the same, unless a heartbeat was damaged since the join", "[checker][S27]") {
   const std::pair<const int, std::string> damage{20, "n1/a msg_reject unreadable=yes from=2"};
   CHECK(is_untrue({}, "difference=some"));

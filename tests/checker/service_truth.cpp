@@ -152,6 +152,7 @@ void ServiceTruth::on_tick(Duration now, NodeNumber node) {
   const Duration last = std::min(ticked_[1], ticked_[2]);
   ticked_.at(node) = now;
   const bool are_joined = model_.node(1).joined.size() == 2 && model_.node(2).joined.size() == 2;
+  if (are_joined && now - last <= tick_gap_max) met_ = last;
   if (now - last > tick_gap_max || !are_joined || lacks_executor_[1] || lacks_executor_[2]) apart_.add(last, now);
   if (!was_whole(now - witness_learns_within, now)) return;
   for (TrueService& service : services_ | std::views::values) {
@@ -218,8 +219,7 @@ void ServiceTruth::dismiss_witness(Duration now, NodeNumber node) {
     service.witnesses.reset(node);
     for (TrueOutage& outage : service.outages) {
       // If the service is back on a peer that it has not met since, it cannot know the end.
-      const bool is_apart = outage.to && ticked_.at(node) < *outage.to && !service.members.empty() &&
-                            model_.is_up(service.members.front(), 3 - node);
+      const bool is_apart = outage.to && met_ < *outage.to && outage.is_back_on.test(3 - node);
       if (!outage.to || now < *outage.to + record_is_safe_after || is_apart) outage.witnesses.reset(node);
     }
   }
@@ -230,7 +230,7 @@ void ServiceTruth::refresh(Duration now, const TrueOutage::Beginning& last) {
 }
 
 void ServiceTruth::refresh(Duration now, const TrueOutage::Beginning& last, TrueService& service) const {
-  bool runs = false;
+  std::bitset<3> runs_on;
   bool is_believed = false;
   bool is_sound = false;
   for (const NodeNumber node : {1U, 2U}) {
@@ -241,17 +241,18 @@ void ServiceTruth::refresh(Duration now, const TrueOutage::Beginning& last, True
     };
     const bool is_up = all_in(model_.up());
     const bool is_trusted = all_in(trusted_);
-    runs = runs || is_up;
+    runs_on.set(node, is_up);
     is_believed = is_believed || is_trusted;
     is_sound = is_sound || (is_up && is_trusted && !model_.node(node).paused);
   }
   if (service.sound_since && !is_sound) service.sound.add(*std::exchange(service.sound_since, std::nullopt), now);
   if (is_sound) service.sound_since = service.sound_since.value_or(now);
   if (is_believed) service.doubted.reset();
-  if (!is_believed && !service.doubted) service.doubted.emplace(last).had_died = !runs;
-  const bool is_out = !runs && !is_believed;
+  if (!is_believed && !service.doubted) service.doubted.emplace(last).had_died = runs_on.none();
+  const bool is_out = runs_on.none() && !is_believed;
   if (!service.outages.empty() && !service.outages.back().to) {
     if (!is_out) service.outages.back().to = now;
+    service.outages.back().is_back_on = runs_on;
   } else if (is_out && service.witnesses.any()) {
     service.outages.push_back({*service.doubted, now, {}, std::exchange(service.witnesses, {})});
   }

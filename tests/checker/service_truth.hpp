@@ -42,6 +42,7 @@ struct TrueOutage {
   Duration from{0};
   std::optional<Duration> to = {};
   std::bitset<3> witnesses = {};  ///< by number: the duetd that had seen it serve, and has run without a pause since
+  std::bitset<3> is_back_on = {};
   bool start_failed = false;
   bool fencing_failed = false;  ///< of the boot that went off
 };
@@ -102,6 +103,7 @@ class ServiceTruth {
   Spans fault_ends_;
   Spans misled_;
   std::optional<Duration> misled_since_;
+  Duration met_{0};  ///< both nodes have ticked as members since
   Duration closed_{0};
   bool has_seen_failure_ = false;
   std::string stimulus_;  ///< the cause that the last fault, request or failure would have

@@ -39,7 +39,7 @@ void allow_for_unseen_loss(Handover& handover, const FenceRace& race, Instant no
 void Succession::inherit(StateWriter& writer, Handover handover) {
   const auto other = config_.peer();
   if (!other || !config_.is_usable() || handover.author.boot != step_.incarnation().boot) return;
-  peer_.note_earlier_meeting();
+  peer_.note_meeting();
   // A join after the handover was made by a version that writes no handover, and resources may have moved meanwhile.
   const Incarnation& last_joined = state_.node(self()).incarnation;
   if (last_joined.boot != handover.author.boot || last_joined.start > handover.author.start) return;

@@ -93,6 +93,7 @@ StatelessTakeover::Peer StatelessTakeover::where_is(NodeId peer) {
     if (is_proven) questions_.forget_answers();
   }
   if (node.membership != Membership::absent) {
+    peer_.note_meeting();
     const auto heard = peer_.last_heard(peer);
     if (!heard || node.membership != Membership::joined) return Peer::present;
     if (now() < *heard + heartbeat_overdue) step_.wake_at(*heard + heartbeat_overdue);
@@ -108,7 +109,7 @@ StatelessTakeover::Peer StatelessTakeover::where_is(NodeId peer) {
   if (!view_.in_group(self()) || !view_.knows_machines()) return Peer::doubtful;
   if (node.unclean && peer_.saw_machine_loss() && peer_.had_common_join() && !view_.waits_for_all())
     return view_.may_decide() ? Peer::lost : Peer::doubtful;
-  const bool has_lost_vote = peer_.met_earlier() && !view_.is_quorate() && !view_.waits_for_all();
+  const bool has_lost_vote = peer_.has_met() && !view_.is_quorate() && !view_.waits_for_all();
   if (has_lost_vote || filter_.blocked().contains(peer)) return Peer::doubtful;
   if (node.unclean && !view_.sees(peer)) return Peer::unseen;
   // corosync has its machine. With a fence device, it would be fenced after this time.

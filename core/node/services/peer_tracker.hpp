@@ -44,8 +44,8 @@ class PeerTracker : public Observer {
 
   void note_common_join() { had_common_join_ = true; }
   [[nodiscard]] bool had_common_join() const { return had_common_join_; }
-  void note_earlier_meeting() { met_earlier_ = true; }
-  [[nodiscard]] bool met_earlier() const { return met_earlier_; }
+  void note_meeting() { has_met_ = true; }
+  [[nodiscard]] bool has_met() const { return has_met_; }
   void power_off_sent() { power_off_sent_ = step_.now(); }
   /// The last order of this process to a fence device. It is handed out once.
   [[nodiscard]] std::optional<Instant> take_power_off() { return std::exchange(power_off_sent_, std::nullopt); }
@@ -71,7 +71,7 @@ class PeerTracker : public Observer {
   std::optional<Instant> absent_since_;  ///< the peer's duetd has left, and could have returned since this time
   std::optional<Instant> inherited_loss_;
   std::optional<Instant> power_off_sent_;
-  bool met_earlier_ = false;   ///< an earlier process of this boot has seen the peer, and has not left beside it
+  bool has_met_ = false;       ///< this process has seen the peer's duetd, or has a handover from one that had
   bool machine_lost_ = false;  ///< corosync was seen to lose the peer; false if the peer was never seen
   /// This process has joined with the peer, so the peer cannot commit alone without evidence against this node. An
   /// administrator's confirmation and a renewed leave count as well. Never reset.
