@@ -215,7 +215,7 @@ TEST_CASE("fencing exemptions: nor has a node that is held up beside such a late
   const std::string race = against_b("299", "fence_dispatch cause_kind=lost") + kill_each_other();
   for (const std::string delay : {"280 n1/a resume\n", "280 n1/a proc_start process=duet-execd\n"}) {
     for (const std::string late : {"249 n2/b pause\n", "249 n2/b proc_exit process=duetd\n"}) {
-      check_limit("S5", ("@" + lost).append(delay).append(race), late, "");
+      check_limit("S5", ("248 n2/b view members=1,2 ring=3\n@" + lost).append(delay).append(race), late, "");
       check_limit("S5", (late + lost).append("@").append(race), delay, "");
     }
   }

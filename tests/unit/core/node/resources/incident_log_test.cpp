@@ -544,7 +544,9 @@ TEST_CASE_METHOD(Moving, "incidents: the fencing that ends the wait of a lone bo
   advance(20s);
   REQUIRE_FALSE(runs_on("haproxy"));
   ask(active, {.body = ClusterAction{FenceNode{other}}});
-  advance(20s);
+  advance(10s);
+  alone(active);
+  advance(10s);
   const OutageRecord outage = outages(*this, active).back();
   CHECK((outage.state == State::served && outage.began_unseen && outage.loss->end == NodeLoss::End::fenced));
   CHECK_THAT(outage.cause.text, Catch::Contains(" booted without "));
