@@ -66,11 +66,15 @@ bool SimNode::is_split() {
   return !(world_.corosync.path(0) && world_.corosync.path(1));
 }
 
+bool SimNode::lacks_carrier() {
+  return index_ == 0 && is_split() && world_.plan.option("service_net") == 2;
+}
+
 /// service_net says what a cut of corosync's link cuts too. 0: nothing. 1: the service network, between the nodes.
 /// 2: the cable of n1. 3: all packets of n1. 4: all but ARP between the nodes.
 AddressHeard SimNode::ask_network(const std::string& resource, bool of_neighbours) {
   const std::int64_t cut = is_split() ? world_.plan.option("service_net") : 0;
-  if (cut == 2 && index_ == 0) return {resource, Hearing::unsent, {}, InterfaceFault::no_carrier};
+  if (lacks_carrier()) return {resource, Hearing::unsent, {}, InterfaceFault::no_carrier};
   if (of_neighbours) return {resource, cut == 3 && index_ == 0 ? Hearing::silent : Hearing::answered, {}};
   SimNode& peer = world_.node(1 - index_);
   const bool has_kernel = peer.booted() && (!peer.paused() || world_.plan.option("paused_kernel_answers") != 0);

@@ -52,6 +52,7 @@ class SimNode final : public Machine {
   [[nodiscard]] std::string peer_boot() override;
   [[nodiscard]] AddressHeard ask_network(const std::string& resource, bool of_neighbours) override;
   [[nodiscard]] bool is_split();
+  [[nodiscard]] bool lacks_carrier();
   [[nodiscard]] bool misses_peers_admind();
   [[nodiscard]] bool send_to_peer(const std::string& resource, const std::string& boot,
                                   const std::function<void()>& release) override;

@@ -6,6 +6,8 @@
 #include <array>
 
 #include "core/base/format.hpp"
+#include "core/model/config/stateless.hpp"
+#include "core/model/config/ties.hpp"
 #include "core/model/reports/finding_codes.hpp"
 #include "core/policy/leaving.hpp"
 #include "core/policy/plan.hpp"
@@ -321,7 +323,12 @@ void Scenario::expect_resources(const std::string& rule, const std::set<NodeId>&
   const ClusterConfig* present = config();
   if (present == nullptr || world_.scheduler.stopped()) return;
   if (world_.recorder.tells_story()) tell_plan();
+  // After a slow fencing a stateless service asks for its address, which a node without a carrier cannot do.
+  const bool is_unplugged = up == std::set{world_.node(0).id()} && world_.node(0).lacks_carrier();
+  const std::set<ObjectId> stateless = is_unplugged ? stateless_primitives(*present) : std::set<ObjectId>{};
+  const std::set<ObjectId> waiting = related_primitives(*present, {stateless.begin(), stateless.end()});
   for (const Expected& each : expectations(*present, up)) {
+    if (waiting.contains(each.resource)) continue;
     std::string nodes;
     for (const NodeId node : each.nodes) nodes += formatted("{}{}", nodes.empty() ? "" : ",", node.get());
     if (each.kind == Expected::Kind::running) {

@@ -88,6 +88,7 @@ class IncidentLog : public Component {
   };
 
   [[nodiscard]] bool has_peer() const { return state_.joined().size() > 1; }
+  [[nodiscard]] static std::int64_t span_ms(Instant from, Instant to);
   [[nodiscard]] std::int64_t unix_ms(Instant at) const;
   [[nodiscard]] Instant instant_of(std::int64_t wall_ms) const;
   [[nodiscard]] Origin origin_at(Instant began, MoveReason cause) const;

@@ -155,8 +155,7 @@ MoveReason reason_to_leave(const ClusterConfig& config, const ClusterState& stat
   if (!has_trigger || (cause != MoveCause::command && cause != MoveCause::rule)) return MoveReason::of(cause, {rule});
   if (const auto command = command_in(trigger)) return MoveReason::of(MoveCause::command, {rule, *command});
   if (cause == MoveCause::command || why.reason == Reason::tracker) return MoveReason::of(cause, {rule});
-  const EventFacts& facts = *trigger->facts;
-  const bool has_failed = is_operation(facts.action) && facts.result == EventResult::failed && trigger->node == from;
+  const bool has_failed = is_failure(*trigger) && trigger->node == from;
   return MoveReason::of(has_failed ? MoveCause::failure : cause,
                         {rule, fact_of_event(CauseFact::Kind::just_before, config, *trigger)});
 }
@@ -186,6 +185,21 @@ MoveReason reason_of_pending(const ClusterConfig& config, const ClusterState& st
                                                .words = config.node_name(node) + " is leaving the cluster"}});
   if (const auto command = command_in(trigger)) return MoveReason::of(MoveCause::command, {*command});
   return MoveReason::of(MoveCause::rule, {with_words({CauseFact::Kind::rule}, why)});
+}
+
+MoveReason reason_of_failure(const ClusterConfig& config, const ClusterState& state, const ObjectId& resource,
+                             NodeId node) {
+  const ResourceOnNode& on = *state.find(resource, node);
+  const std::string name = config.node_name(node);
+  // A monitor that fails during a join makes its event before that of the join.
+  const bool has_failed = on.needs_stop && !on.failures.empty() && on.failures.back().action == Action::monitor;
+  return MoveReason::of(MoveCause::failure,
+                        {has_failed ? fact_of_rule(resource, policy::describe(on.failures.back(), name), state)
+                                    : CauseFact{CauseFact::Kind::found_stopped, resource, name}});
+}
+
+bool is_failure(const ClusterEvent& event) {
+  return event.facts && is_operation(event.facts->action) && event.facts->result == EventResult::failed;
 }
 
 CauseFact fact_of_event(CauseFact::Kind kind, const ClusterConfig& config, const ClusterEvent& event) {

@@ -25,6 +25,13 @@ namespace duet::node {
 [[nodiscard]] MoveReason reason_of_pending(const ClusterConfig& config, const ClusterState& state, NodeId node,
                                            const Sentence& why, const ClusterEvent* trigger);
 
+/// For a resource that is down on the node although no order has stopped it, if no recent event says why.
+[[nodiscard]] MoveReason reason_of_failure(const ClusterConfig& config, const ClusterState& state,
+                                           const ObjectId& resource, NodeId node);
+
+/// Whether the event tells of a failed operation.
+[[nodiscard]] bool is_failure(const ClusterEvent& event);
+
 /// `kind` with the text of the event, in which the words of others are a quotation.
 [[nodiscard]] CauseFact fact_of_event(CauseFact::Kind kind, const ClusterConfig& config, const ClusterEvent& event);
 

@@ -33,8 +33,13 @@ OutageBook::OutageBook(Services& services, Heartbeat& heartbeat) : Component{ser
 
 bool OutageBook::poll() {
   while (!awaited_.empty() && (now() >= awaited_.front().until || !has_peer())) {
-    write(std::move(awaited_.front().record));
+    Awaited ended = std::move(awaited_.front());
     awaited_.erase(awaited_.begin());
+    if (ended.withdraws && ended.record.loss && was_told(ended.record.service, ended.until - record_wait)) {
+      yield(std::move(ended.record));
+    } else {
+      write(std::move(ended.record));
+    }
   }
   if (peer_is_told_ || !has_peer()) return false;
   peer_is_told_ = true;
@@ -70,6 +75,21 @@ void OutageBook::withdraw(OutageRecord outage) {
   if (std::ranges::any_of(known, is_open)) write(std::move(outage));
 }
 
+void OutageBook::yield(OutageRecord outage) {
+  const OutageRecord* first = nullptr;
+  for (const OutageRecord* one : events_.outages()) {
+    const bool ends_it = one->service == outage.service && one->state == OutageRecord::State::served &&
+                         one->author != self() && one->end_ms() >= outage.down_ms;
+    if (ends_it && (first == nullptr || one->sequence < first->sequence)) first = one;
+  }
+  if (!outage.loss || first == nullptr || !first->began_unseen || first->down_ms == outage.down_ms)
+    return withdraw(std::move(outage));
+  outage.lasted_ms = std::min(outage.lasted_ms, first->end_ms() - outage.down_ms);
+  outage.unseen_ms = std::min(outage.unseen_ms, outage.lasted_ms);
+  outage.waited_ms = std::min(outage.waited_ms, outage.lasted_ms);
+  write(std::move(outage));
+}
+
 void OutageBook::await(OutageRecord outage, bool withdraws) {
   ++sequence_;  // for the peer's record, which may come after the next one of this node
   awaited_.push_back({std::move(outage), now() + record_wait, withdraws});
@@ -88,6 +108,8 @@ bool OutageBook::end_wait(const OutageRecord& outage) {
   using enum OutageRecord::State;
   const auto awaited = std::ranges::find_if(awaited_, [&](const Awaited& one) {
     if (one.record.service != outage.service || outage.state == down) return false;
+    // Only the oldest of the peer's records shows whether it knows of the loss, and that one comes last.
+    if (one.withdraws && one.record.loss && one.record.down_ms != outage.down_ms) return false;
     // A node that has just joined may have missed the beginning or the end, and then this node's record says more.
     return (one.record.began_unseen || !outage.began_unseen) &&
            (one.record.state == unknown || outage.state != unknown);

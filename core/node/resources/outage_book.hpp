@@ -22,6 +22,9 @@ class OutageBook : public Component {
   OutageRecord write(OutageRecord outage);
   /// Takes back the interim record of what has turned out to be no outage.
   void withdraw(OutageRecord outage);
+  /// For an outage whose end the peer has told of. It is kept only if the peer could not know of the loss that began
+  /// it.
+  void yield(OutageRecord outage);
   /// Writes the record unless the peer soon sends its own. `withdraws`: that one also voids this node's interim record.
   void await(OutageRecord outage, bool withdraws = false);
   void receive(const std::vector<OutageRecord>& records);

@@ -6,6 +6,10 @@
 
 namespace duet::node {
 
+CauseFact end_of(const NodeLoss& loss, CauseFact::Kind kind) {
+  return CauseFact{.kind = kind, .node = loss.node, .words = loss_text(loss)}.quoting_marked();
+}
+
 void follow_peer(std::optional<PeerLoss>& loss, const ClusterEvent& event, const std::string& name, CauseKind cause,
                  Instant now) {
   using enum EventAction;

@@ -30,6 +30,9 @@ struct PeerLoss {
   }
 };
 
+/// The clause of a cause that says how the node has ended.
+[[nodiscard]] CauseFact end_of(const NodeLoss& loss, CauseFact::Kind kind = CauseFact::Kind::node_end);
+
 /// Begins, updates or ends `loss` with an event about the peer `name` that has just been recorded. `cause`: that of the
 /// last decision to fence.
 void follow_peer(std::optional<PeerLoss>& loss, const ClusterEvent& event, const std::string& name, CauseKind cause,

@@ -185,9 +185,12 @@ void EventLog::fencing(const FencerNote& note, const std::string& target_name) {
   EventFacts facts = fencing_facts(note);
   if (note.kind == FencerNote::Kind::failed) ++earlier.failed_fencings;
   // The event's line begins with the name of the target, so "the other node" would read as this one.
-  constexpr std::string_view target_words = "the other node";
-  if (const auto at = facts.detail.find(target_words); note.kind == FencerNote::Kind::delay && at != std::string::npos)
-    facts.detail.replace(at, target_words.size(), target_name);
+  const auto naming_target = [&](std::string text) {
+    constexpr std::string_view target_words = "the other node";
+    const std::size_t at = text.find(target_words);
+    return at == std::string::npos ? text : text.replace(at, target_words.size(), target_name);
+  };
+  if (note.kind == FencerNote::Kind::delay) facts.detail = facts.detail.reworded(naming_target);
   event.text = event_text(facts);
   if (first) event.reason = kind == CauseKind::lost ? worded("unreachable") : note.text;
   if (note.attempt > 1 && timeline_.has(event)) return;  // fencing is retried without end; each failure shows once

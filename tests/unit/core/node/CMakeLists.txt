@@ -24,7 +24,7 @@ duet_test(node_test LABEL unit
           resources/unit_gates_test.cpp resources/carrier_loss_test.cpp
           resources/failback_timers_test.cpp resources/failure_expiry_test.cpp resources/monitor_scheduler_test.cpp
           resources/last_places_test.cpp resources/outage_book_test.cpp
-          resources/incident_log_test.cpp resources/move_reason_test.cpp
+          resources/incident_log_test.cpp resources/incident_loss_test.cpp resources/move_reason_test.cpp
           resources/peer_loss_test.cpp resources/service_table_test.cpp resources/script_orders_test.cpp
           resources/operations_test.cpp resources/stateless_takeover_test.cpp
           resources/address_questions_test.cpp resources/peer_life_test.cpp resources/split_witness_test.cpp

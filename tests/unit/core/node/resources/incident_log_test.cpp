@@ -6,103 +6,9 @@
 #include "core/model/config/temporary_stop.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/core/node/database.hpp"
-#include "tests/unit/core/node/pair.hpp"
+#include "tests/unit/core/node/resources/moving.hpp"
 
 namespace duet::test::moves {
-
-using State = OutageRecord::State;
-
-std::vector<OutageRecord> outages(Pair& pair, NodeId teller, const ObjectId& service = "hagroup") {
-  std::vector<OutageRecord> all;
-  for (const ClusterEvent& event : pair.node(teller).core->events(0)) {
-    if (event.facts->outage && event.subject == service) all.push_back(*event.facts->outage);
-  }
-  std::ranges::stable_sort(all, {}, &OutageRecord::sequence);
-  return all;
-}
-
-std::vector<OutageRecord> open_outages(Pair& pair, NodeId teller) {
-  return pair.node(teller).core->view(pair.now, {}).outages;
-}
-
-struct Injected {
-  MoveCause cause;
-  std::string words;
-};
-
-/// A serving pair with a rule, and each way of moving its group. Every way restores the conditions for the next.
-struct Moving : Serving {
-  Moving() {
-    change({UpdateResource{"hagroup", {}, {{"migration-threshold", "1"}}, {}},
-            AddLocationRule{{"uplink", "hagroup", "pingd eq 0", Score::minus_infinity()}},
-            CreateResource{primitive("follower"), std::nullopt},
-            AddColocation{{"with", "follower", "hagroup", Score::infinity()}}});
-  }
-  void change(const std::vector<ConfigEdit>& edits, const std::string& command = "other change") {
-    REQUIRE_FALSE(edit(other, edits, command).error);
-    advance(2s);
-  }
-  void ask_for(const ClusterAction& action) {
-    REQUIRE_FALSE(act(other, action).error);
-    advance(2s);
-  }
-  std::vector<MoveRecord> records(NodeId teller, const ObjectId& service = "hagroup") {
-    std::vector<MoveRecord> all;
-    for (const OutageRecord& outage : outages(*this, teller, service)) {
-      if (const auto move = move_of(outage)) all.push_back(*move);
-    }
-    return all;
-  }
-  void lose_and_boot(NodeId lost) {
-    powered_off.insert(lost);
-    node(lost).running.clear();
-    lose(lost);
-    advance(8s);
-    boot(lost, "boot at " + std::to_string(now.since_origin().count()));
-    meet();
-    advance(4s);
-  }
-  void break_service(const ObjectId& id) {
-    node(active).running[id] = false;
-    step(active, ExecReplied{ResourceHint{id, "gone"}});
-    advance(2s);
-  }
-
-  Injected inject(unsigned way) {
-    switch (way) {
-      case 0:
-        lose_and_boot(active);
-        return {MoveCause::fencing, "was fenced (unreachable)"};
-      case 1:
-        step(active, StopWanted{});
-        advance(3s);
-        lose_and_boot(active);
-        return {MoveCause::reboot, active == n1 ? "server1" : "server4"};
-      case 2:
-      case 3:
-        break_service(way == 2 ? "VIP" : "haproxy");
-        ask_for(CleanupResource{});
-        return {MoveCause::failure, way == 2 ? "VIP: it failed" : "haproxy: it failed"};
-      case 4:
-        for (const char* value : {"0", "1"}) {
-          REQUIRE_FALSE(act(active, WriteAttribute{{AttributeKind::transient, active, "pingd"}, value}).error);
-          advance(2s);
-        }
-        return {MoveCause::rule, "constraint uplink"};
-      case 5:
-        change({SetNodeAttributes{{active}, {{"standby", "on"}}}}, "node standby");
-        change({SetNodeAttributes{{active}, {{"standby", ""}}}});
-        return {MoveCause::command, "'node standby'"};
-      case 6:
-        change({AddLocation{{"wish", "hagroup", other, Score::infinity()}}}, "constraint location");
-        change({DeleteConstraints{{"wish"}}});
-        return {MoveCause::command, "'constraint location'"};
-      default:
-        ask_for(MoveResource{"hagroup", other});
-        return {MoveCause::command, "it was moved"};
-    }
-  }
-};
 
 TEST_CASE("incidents: in random runs each move has one record with the injected cause", "[node][moves]") {
   const unsigned seed = GENERATE(range(0U, 40U));
@@ -279,51 +185,6 @@ TEST_CASE_METHOD(Moving, "incidents: a failed takeover is down until its service
   CHECK((last.state == State::served && last.began_ms == interim.began_ms && last.lasted_ms >= 25'000));
 }
 
-TEST_CASE_METHOD(Moving, "incidents: a loss that heals ends there, and is not the beginning of the next", "[node]") {
-  fence_works = false;
-  lose(active);
-  advance(5s);
-  node(active).up = true;
-  meet();
-  advance(30s);
-  REQUIRE(outages(*this, other).size() == 1);
-  const OutageRecord healed = outages(*this, other).at(0);
-  CHECK((healed.loss->end == NodeLoss::End::returned && healed.state == State::served && healed.from == healed.to));
-  CHECK((healed.lasted_ms >= 5000 && healed.lasted_ms < 6500));
-  fence_works = true;
-  inject(0);
-  CHECK(outages(*this, other).at(1).lasted_ms < 5000);
-}
-
-TEST_CASE_METHOD(Moving, "incidents: to fence a lost node by hand begins no second one", "[node]") {
-  fence_works = false;
-  lose(active);
-  advance(20s);
-  CHECK(outages(*this, other).empty());
-  CHECK(open_outages(*this, other).at(0).loss->end == NodeLoss::End::pending);
-  fence_works = true;
-  ask(other, {.body = ClusterAction{FenceNode{active}}});
-  advance(20s);
-  const OutageRecord outage = outages(*this, other).back();
-  CHECK((outage.state == State::served && outage.loss->cause == CauseKind::lost && outage.lasted_ms >= 20'000));
-  CHECK(outages(*this, other, "").empty());
-}
-
-TEST_CASE_METHOD(Moving, "incidents: a fenced passive node is one without a service", "[node]") {
-  lose_and_boot(other);
-  CHECK(outages(*this, other, "").at(0).loss->end == NodeLoss::End::fenced);
-  CHECK(outages(*this, active).empty());
-}
-
-TEST_CASE_METHOD(Moving, "incidents: a fencing for a failed stop belongs to the outage that began before", "[node]") {
-  node(active).next_exit["haproxy stop"] = 1;
-  break_service("haproxy");
-  advance(15s);
-  const OutageRecord outage = outages(*this, other).back();
-  CHECK((outage.state == State::served && outage.cause.cause == MoveCause::failure));
-  CHECK((outage.loss->cause == CauseKind::stop_failed && outage.loss->end == NodeLoss::End::fenced));
-}
-
 TEST_CASE_METHOD(Moving, "incidents: a service is down from its first failed check until one passes", "[node]") {
   const auto report = [&](const Fitness& fitness, int seconds) {
     for (int second = 0; second < seconds; ++second) {
@@ -426,37 +287,6 @@ TEST_CASE_METHOD(Moving, "incidents: a disable or a delete is none, and a restar
   }
 }
 
-TEST_CASE_METHOD(Moving, "incidents: a long loss stays one, and tells what has delayed its end", "[node]") {
-  fence_works = false;
-  node(active).running.clear();
-  lose(active);
-  advance(60s);
-  const bool is_confirmed = GENERATE(false, true);
-  if (is_confirmed) {
-    ask_for(ConfirmFenced{active});
-  } else {
-    boot(active, "second boot");
-    meet();
-    advance(5s);
-  }
-  const OutageRecord outage = outages(*this, other).back();
-  CAPTURE(outage_text(outage));
-  CHECK((outage.state == State::served && outage.cause.cause == MoveCause::fencing && outage.unseen_ms >= 60'000));
-  CHECK_THAT(loss_text(*outage.loss), Catch::Contains("was lost, and"));
-  CHECK(outage.loss->failed_fencings > 1);
-  CHECK((outage.waited_ms >= 60'000) == is_confirmed);
-}
-
-TEST_CASE_METHOD(Moving, "incidents: a second loss does not take an outage from its failover", "[node]") {
-  for (const NodeId id : {n1, n4}) node(id).always_exit["haproxy start"] = 1;
-  lose_and_boot(active);
-  const auto first = [&] { return std::ranges::min(open_outages(*this, other), {}, &OutageRecord::down_ms); };
-  const OutageRecord before = first();
-  REQUIRE(before.loss);
-  lose_and_boot(active);
-  CHECK((first().began_ms == before.began_ms && first().loss == before.loss));
-}
-
 TEST_CASE_METHOD(Moving, "incidents: a hang is part of the outage", "[node]") {
   advance(20s);
   step(active, ExecReplied{Fitness{.hung = {"haproxy"}}});
@@ -535,24 +365,6 @@ TEST_CASE_METHOD(Moving, "incidents: a power cut of both nodes is one, of unknow
   }
 }
 
-TEST_CASE_METHOD(Moving, "incidents: the fencing that ends the wait of a lone boot is not the cause", "[node]") {
-  for (const NodeId id : {n1, n4}) node(id).keeps_events = true;
-  separate();
-  node(other).up = false;
-  boot(active, "cold");
-  alone(active, true);
-  advance(20s);
-  REQUIRE_FALSE(runs_on("haproxy"));
-  ask(active, {.body = ClusterAction{FenceNode{other}}});
-  advance(10s);
-  alone(active);
-  advance(10s);
-  const OutageRecord outage = outages(*this, active).back();
-  CHECK((outage.state == State::served && outage.began_unseen && outage.loss->end == NodeLoss::End::fenced));
-  CHECK_THAT(outage.cause.text, Catch::Contains(" booted without "));
-  CHECK((outage.lasted_ms >= 20'000 && outage.waited_ms >= 20'000));
-}
-
 TEST_CASE_METHOD(Moving, "incidents: a stall that holds back the last result does not prolong one", "[node]") {
   node(other).hanging.insert("haproxy start");
   REQUIRE_FALSE(act(other, MoveResource{"hagroup", other}).error);
@@ -574,35 +386,6 @@ TEST_CASE_METHOD(Moving, "incidents: a new duetd learns of an outage that its pe
   meet();
   advance(3s);
   CHECK(std::ranges::count(open_outages(*this, active), down_ms, &OutageRecord::down_ms) >= 1);
-}
-
-TEST_CASE_METHOD(Moving, "incidents: a new duetd inherits a loss whose fencing is still due", "[node]") {
-  fence_works = false;
-  lose(active);
-  advance(12s);
-  replace(other, node(other).core->handover());
-  alone(other);
-  advance(3s);
-  const std::vector<OutageRecord> open = open_outages(*this, other);
-  const auto group = std::ranges::find(open, "hagroup", &OutageRecord::service);
-  REQUIRE(group != open.end());
-  CHECK((group->lasted_ms >= 15'000 && group->lasted_ms < 20'000 && group->began_unseen));
-}
-
-TEST_CASE("incidents: before its probes, a new duetd lists what ran on the lost node", "[node]") {
-  Database pair;
-  for (const NodeId id : {n1, n4}) pair.node(id).keeps_events = true;
-  pair.serve();
-  pair.fence_works = false;
-  const NodeId lost = GENERATE(n1, n4);
-  const NodeId left = lost == n1 ? n4 : n1;
-  pair.lose(lost);
-  pair.advance(12s);
-  pair.node(left).hanging = {"db probe", "ip probe"};
-  pair.replace(left, pair.node(left).core->handover());
-  pair.alone(left);
-  for (const char* service : {"db-clone", "ip"})
-    CHECK(std::ranges::count(open_outages(pair, left), service, &OutageRecord::service) == (lost == n1 ? 1 : 0));
 }
 
 TEST_CASE_METHOD(Moving, "incidents: a new duetd knows of a move that happened while its node was off", "[node]") {

@@ -67,6 +67,23 @@ TEST_CASE_METHOD(BookRig, "outage book: an interim record that the peer has fini
   CHECK(std::ranges::count(services.events.outages(), true, &OutageRecord::is_withdrawn) == (is_continued ? 0 : 1));
 }
 
+TEST_CASE_METHOD(BookRig, "outage book: a loss stays on record if the lost node has served again alone", "[node]") {
+  OutageRecord alone = interim;
+  alone.state = OutageRecord::State::served;
+  alone.down_ms = 20'000;
+  alone.lasted_ms = 1000;
+  alone.began_unseen = GENERATE(false, true);
+  alone.author = services.step.identity().id == n1 ? n4 : n1;
+  book.receive({alone});
+  OutageRecord own = interim;
+  own.state = OutageRecord::State::served;
+  own.loss = NodeLoss{.node = "n4", .end = NodeLoss::End::fenced};
+  own.lasted_ms = own.unseen_ms = 60'000;
+  book.yield(own);
+  REQUIRE(kept() == (alone.began_unseen ? 2 : 1));
+  if (alone.began_unseen) CHECK(services.events.outages().back()->end_ms() == 21'000);
+}
+
 TEST_CASE_METHOD(BookRig, "outage book: only what was written is withdrawn", "[node]") {
   book.withdraw(interim);
   CHECK(kept() == 0);
