@@ -45,13 +45,16 @@ class OtherVersion final : public Checker {
       version_[event.node] = event.get("version");
     }
     if (event.kind == TraceKind::msg_send) sent_by_[origin(event)] = version_[event.node];
+    if (event.kind == TraceKind::commit_propose && version_[1] == version_[2]) proposed_.emplace(event.get("hash"));
     if (version_[1] == version_[2] || now - changed_ < under_way) return;
     evaluated();
     const bool joins =
         event.kind == TraceKind::join && event.get("step") == "joined" && number(event, "member") != event.node;
-    const bool commits = event.kind == TraceKind::commit_ack && event.get("mode") == "joined";
     // The messages of a release below the floor can be read; the core drops them only after they are traced.
     const bool unreadable = version_[1] == "next" || version_[2] == "next";
+    // A slow network may still deliver the consent of the duetd before.
+    const bool commits = event.kind == TraceKind::commit_ack && event.get("mode") == "joined" &&
+                         !(unreadable && proposed_.contains(std::string{event.get("hash")}));
     const bool obeys = unreadable && event.kind == TraceKind::msg_recv && number(event, "sender") != event.node &&
                        !is_of_own_version(event);
     if (!joins && !commits && !obeys) return;
@@ -72,6 +75,7 @@ class OtherVersion final : public Checker {
 
   std::map<NodeNumber, std::string> version_;  ///< empty: one that can join
   std::map<Origin, std::string> sent_by_;
+  std::set<std::string> proposed_;  ///< the hashes of what nodes of one version have proposed
   Duration changed_{0};
 };
 

@@ -32,6 +32,10 @@ TEST_CASE("refusals: a duetd of another major version, or below the floor, is no
   CHECK_FALSE(violates("S17", versions + "5 n2/b proc_start process=duetd\n8" + joins));
   CHECK_FALSE(violates("S17", versions + "5 n1/a join member=1 member_boot=a step=joined\n"));
   CHECK(violates("S17", versions + "5 n1/a commit_ack mode=joined epoch=1 index=2\n"));
+  const std::string proposes = " n1/a commit_propose hash=h\n";
+  const std::string commits = "5 n1/a commit_ack mode=joined hash=h\n";
+  CHECK(violates("S17", "0" + proposes + versions + commits) == !unreadable);
+  CHECK(violates("S17", versions + "3" + proposes + commits));
   CHECK(violates("S17", versions + "5 n1/a msg_recv body=order sender=2 resource=r action=stop target=1\n") ==
         unreadable);
   const std::string order = " body=order sender=2 sender_boot=b epoch=3 resource=r action=stop target=1\n";

@@ -112,6 +112,7 @@ void IncidentLog::follow_hearing() {
   if (heartbeat_.is_stalled()) stall_began_ = heartbeat_.last_delivery();
   if (hears_all()) {
     deafness_.last_good = now();
+    if (has_peer()) heard_member_ = now();
     return;
   }
   // A silence shows only when a heartbeat is overdue.

@@ -143,6 +143,7 @@ class IncidentLog : public Component {
   std::pair<std::int64_t, std::uint32_t> widest_;  ///< the beginning of the last incident, and its services
   std::optional<Instant> started_;
   std::optional<Instant> paused_;
+  std::optional<Instant> heard_member_;  ///< when news of the peer's services could last get through
   Deafness deafness_;
   Instant stall_began_;  ///< of the newest stall of corosync's ring
   std::uint64_t last_event_ = 0;

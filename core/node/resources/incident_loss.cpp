@@ -39,7 +39,10 @@ void IncidentLog::read_events() {
     const bool has_left = !loss_ && evidence && evidence->kind == EvidenceKind::clean_leave && event.facts &&
                           event.facts->action == EventAction::down;
     if (event.node == peer && !has_left) follow_peer(loss_, event, name_of(*peer), events_.fencing_cause(), now());
-    if (loss_ && event.step == EventStep::joined && has_peer()) loss_->record.end = NodeLoss::End::returned;
+    // A false report of a power-off is taken back without any change of the membership.
+    const bool is_back = event.step == EventStep::joined || (event.facts && event.facts->action == EventAction::fence &&
+                                                             event.facts->result == EventResult::cancelled);
+    if (loss_ && is_back && has_peer()) loss_->record.end = NodeLoss::End::returned;
     follow_loss(*peer);
     // A failed check begins its outage before the monitor reports it.
     const auto track = is_failure(event) ? tracks_.find(outermost(config_.effective(), event.subject)) : tracks_.end();
@@ -110,8 +113,7 @@ void IncidentLog::add_lost_services(NodeId peer, bool is_down) {
     loss_origin_ = origin_at(since, MoveReason::of(loss_->cause(), {fact}));
   }
   // For the peer's timers, a pause of this node and an unreadable message count as a contact.
-  Instant last_news = std::min(peer_.last_heard(peer).value_or(since), peer_.absent_since().value_or(since));
-  if (paused_ && *paused_ >= deafness_.from) last_news = std::min(last_news, deafness_.from);
+  const Instant last_news = std::min(peer_.last_heard(peer).value_or(since), heard_member_.value_or(since));
   for (const auto& [service, members] : *services_) {
     Track& track = tracks_[service];
     // What this process has never seen may have run on the lost node. The events tell that sooner than the probes.
