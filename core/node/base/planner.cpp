@@ -44,6 +44,9 @@ bool Planner::is_routine(const StreamMessage& message) const {
 
 PolicyInput Planner::input() const {
   const auto& unsafe = transport_.findings();
+  // The group reports a loss first. Nothing must be stopped for a quorum that the node may well keep.
+  if (view_.is_quorate() && !view_.may_decide() && config_.options().no_quorum_policy == NoQuorumPolicy::stop)
+    return {config_.effective(), state_, true, "corosync has not reported the quorum after the loss yet"};
   return {config_.effective(), state_, view_.may_decide(), unsafe.empty() ? "" : unsafe.front().text};
 }
 

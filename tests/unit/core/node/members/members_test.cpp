@@ -65,6 +65,25 @@ TEST_CASE("members: no-quorum-policy decides on a start that was in flight when 
   CHECK(pair.runs_on("haproxy") == other);
 }
 
+TEST_CASE("members: no-quorum-policy=stop waits for the report of the quorum", "[node][S6]") {
+  Serving pair;
+  REQUIRE_FALSE(
+      pair.edit(pair.other, {SetAttributes{AttributeScope::properties, {{"no-quorum-policy", "stop"}}}}).error);
+  const std::size_t before = pair.node(pair.active).operations.size();
+  std::uint64_t ring = 0;
+  pair.spy = [&](const StreamMessage& message) { ring = message.ring; };
+  pair.advance(2s);
+  pair.node(pair.other).up = false;
+  pair.hear_only(pair.active);
+  pair.step(pair.active, ViewChanged{ring + 1, {pair.active}, {{pair.other, LeaveReason::node_down}}, {}});
+  pair.advance(100ms);
+  CHECK(pair.node(pair.active).operations.size() == before);
+  const bool is_quorate = GENERATE(false, true);
+  pair.step(pair.active, QuorumChanged{is_quorate, false, {pair.active}, ring});
+  pair.advance(2s);
+  CHECK(pair.node(pair.active).running["haproxy"] == is_quorate);
+}
+
 TEST_CASE("members: a lost connection to corosync keeps what runs and starts nothing", "[node][S6]") {
   Pair pair;
   pair.meet();
