@@ -112,7 +112,8 @@ void IncidentLog::follow_hearing() {
   if (heartbeat_.is_stalled()) stall_began_ = heartbeat_.last_delivery();
   if (hears_all()) {
     deafness_.last_good = now();
-    if (has_peer()) heard_member_ = now();
+    // What arrives just after a pause may be old.
+    if (has_peer() && (!paused_ || now() - *paused_ > heartbeat_overdue)) heard_member_ = now();
     return;
   }
   // A silence shows only when a heartbeat is overdue.
@@ -216,7 +217,8 @@ void IncidentLog::count_unseen(const Members& members, Open& open) const {
 
 void IncidentLog::follow_serving(const Members& members, Track& track, NodeId node) {
   const bool is_news = track.open || track.served.size() != members.size();
-  if (std::exchange(track.node, node) != node || is_news) track.move.reset();
+  track.node = node;
+  track.move.reset();
   if (is_news) track.served.clear();
   for (const ServiceMember& member : members) track.served.insert(member.primitive.id);
   track.is_resting = false;
