@@ -124,6 +124,19 @@ Outcome<std::string> approve_leaves(Shell& shell, const Invocation& call, const 
   return preview;
 }
 
+/// What no option can override comes first. Returns the preview.
+Outcome<std::string> check_reboots(Shell& shell, const Invocation& call, RebootOrder planned) {
+  planned.job.force = true;
+  DUET_TRY(ask_reboot(shell, planned.runner, RebootVerb::check, planned.job));
+  auto preview = DUET_TRY(approve_leaves(shell, call, planned));
+  // Of a service that its constraints confine to a node, the guard only warns.
+  planned.job.force = false;
+  auto spares_all = ask_reboot(shell, planned.runner, RebootVerb::check, planned.job);
+  if (!spares_all && spares_all.error().code == Exit::failed) spares_all.error().code = Exit::dangerous;
+  DUET_TRY(judge(shell, call, as_flaw(Check::outage, spares_all)));
+  return preview;
+}
+
 }  // namespace
 
 Outcome<Exit> node_reboot(Shell& shell, const Invocation& call) {
@@ -139,11 +152,8 @@ Outcome<Exit> node_reboot(Shell& shell, const Invocation& call) {
     return failure({.what = "a node has not finished examining its readiness", .fix = "duet status"});
   const auto view = DUET_TRY(shell.view());
   auto planned = DUET_TRY(plan_reboots(*view, call));
-  // Whether a service may stop is for the guard to say.
-  planned.job.force = true;
-  DUET_TRY(ask_reboot(shell, planned.runner, RebootVerb::check, planned.job));
+  const auto preview = DUET_TRY(check_reboots(shell, call, planned));
   planned.job.force = !would_refuse(shell, call, Check::outage, Weight::flaw);
-  const auto preview = DUET_TRY(approve_leaves(shell, call, planned));
   const std::string sequence = planned.target + (planned.job.both ? ", then " + planned.runner : "");
   if (call.has("dry-run")) return only_shown(shell, formatted("{}Would reboot {}.", preview, sequence));
   const auto begun = DUET_TRY(ask_reboot(shell, planned.runner, RebootVerb::begin, planned.job));

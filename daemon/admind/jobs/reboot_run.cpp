@@ -50,11 +50,11 @@ bool runs_on(const ClusterView& view, const ObjectId& service, NodeId node) {
 }
 
 /// A server that hangs on the node `left` is no reason to stay there.
-std::optional<Finding> health_fault(ClusterView view, bool may_stop_pinned, NodeId left) {
+std::optional<Finding> health_fault(ClusterView view, const RebootJob& job, NodeId left) {
   view.state.nodes[left].fitness.hung.clear();
   const Plan plan = plan_of(view);
   for (const Finding& reason : status_model(view, plan).reasons) {
-    const bool is_accepted = is_pinned(reason) && (may_stop_pinned || !runs_on(view, reason.subject, left));
+    const bool is_accepted = is_pinned(reason) && (job.force || (!job.both && !runs_on(view, reason.subject, left)));
     if (hinders_planned_work(reason) && !is_accepted) return reason;
   }
   if (plan.operations.empty()) return std::nullopt;
@@ -152,9 +152,9 @@ Result<void> RebootRun::await(const Condition& condition, int looks) {
 
 /// Each node has warnings of its own, so both are asked.
 std::optional<Finding> RebootRun::unhealthy(const ClusterView& view) {
-  if (auto fault = health_fault(view, job_.force, target_id(view))) return fault;
+  if (auto fault = health_fault(view, job_, target_id(view))) return fault;
   const auto other = view_on(target_);
-  return other ? health_fault(*other, job_.force, target_id(view)) : Finding{.text = other.error().what};
+  return other ? health_fault(*other, job_, target_id(view)) : Finding{.text = other.error().what};
 }
 
 /// The health names a file that differs only after minutes, but the services would use it at once.
