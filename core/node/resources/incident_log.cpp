@@ -170,6 +170,27 @@ bool IncidentLog::is_down_everywhere(const Members& members) const {
   return std::ranges::all_of(config_.effective().nodes, [&](const Node& node) { return is_down_on(members, node.id); });
 }
 
+/// An outage can begin before the failure that has caused it is reported: with a failed check, or when the agent of a
+/// promoted instance withdraws its score.
+void IncidentLog::follow_failure(const ClusterEvent& failure) {
+  const ClusterConfig& config = config_.effective();
+  const auto own = tracks_.find(outermost(config, failure.subject));
+  if (own != tracks_.end() && own->second.open) own->second.open->origin.trigger = failure.number;
+  if (failure.facts->action != EventAction::monitor || !is_promotable(config, failure.subject)) return;
+  const std::set<ObjectId> related = related_primitives(config, {failure.subject});
+  const MoveReason cause = MoveReason::of(MoveCause::failure, {fact_of_event(Fact::failed, config, failure)});
+  for (auto& [service, track] : tracks_) {
+    if (!track.open || !related.contains(services_->at(service).front().primitive.id)) continue;
+    Open& open = *track.open;
+    if (open.origin.cause.cause != MoveCause::rule || open.is_noted || now() - open.origin.began > notable_wait)
+      continue;
+    open.record.cause = open.origin.cause = cause;
+    open.origin.trigger = failure.number;
+    if (open.record.move) open.record.move = cause.followed_by(open.record.move->facts);
+    last_origin_ = open.origin;
+  }
+}
+
 /// A walk through 1,000 services costs too much for each order and result. It waits for the next plan, as they do.
 void IncidentLog::follow_services() {
   const std::set<ObjectId> touched = std::exchange(touched_, {});

@@ -115,6 +115,7 @@ class IncidentLog : public Component {
   void follow_loss(NodeId peer);
   void add_lost_services(NodeId peer, bool is_down);
   void end_loss();
+  void follow_failure(const ClusterEvent& failure);
   void follow_services();
   /// `order`: the one that has just been applied.
   void follow_service(const ObjectId& service, const Members& members, Track& track, const Order* order = nullptr);

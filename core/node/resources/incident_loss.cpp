@@ -44,9 +44,7 @@ void IncidentLog::read_events() {
                                                              event.facts->result == EventResult::cancelled);
     if (loss_ && is_back && has_peer()) loss_->record.end = NodeLoss::End::returned;
     follow_loss(*peer);
-    // A failed check begins its outage before the monitor reports it.
-    const auto track = is_failure(event) ? tracks_.find(outermost(config_.effective(), event.subject)) : tracks_.end();
-    if (track != tracks_.end() && track->second.open) track->second.open->origin.trigger = event.number;
+    if (is_failure(event)) follow_failure(event);
   }
 }
 
