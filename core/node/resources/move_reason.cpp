@@ -109,6 +109,23 @@ RootReason root_of_stop(const ClusterConfig& config, const Plan& plan, const Ord
   return {order.resource, why};
 }
 
+bool has_failed_monitor(const ResourceOnNode* on) {
+  return on != nullptr && on->needs_stop && !on->failures.empty() && on->failures.back().action == Action::monitor;
+}
+
+/// What the resource needs, directly or not, and is being recovered on that node.
+std::optional<ObjectId> failed_prerequisite(const ClusterConfig& config, const ClusterState& state,
+                                            const Order& order) {
+  std::vector<ObjectId> needed{order.resource};
+  for (std::size_t next = 0; next < needed.size(); ++next) {
+    if (has_failed_monitor(state.find(needed[next], order.node))) return needed[next];
+    for (ObjectId& id : prerequisites_of(config, needed[next])) {
+      if (!std::ranges::contains(needed, id)) needed.push_back(std::move(id));
+    }
+  }
+  return std::nullopt;
+}
+
 /// All from the first quotation of `text` to its last one becomes the fact's quotation.
 CauseFact with_words(CauseFact fact, const Sentence& text) {
   const std::string_view shown = text.public_form();
@@ -173,6 +190,8 @@ MoveReason reason_to_stop(const ClusterConfig& config, const ClusterState& state
     facts.push_back({.kind = Kind::disabled, .resource = root.resource, .words = command ? "" : root.why.text});
   if (command) facts.push_back(*command);
   if (!facts.empty()) return MoveReason::of(MoveCause::command, std::move(facts));
+  if (const auto failed = only_follows(root.why) ? failed_prerequisite(config, state, order) : std::nullopt)
+    return reason_of_failure(config, state, *failed, order.node);
   const MoveCause cause = cause_of_reason(root.why.reason, node);
   return MoveReason::of(cause == MoveCause::failure || cause == MoveCause::command ? cause : MoveCause::rule,
                         {fact_of_rule(root.why.reason == Reason::tracker ? "" : root.resource, root.why.text, state)});
@@ -192,7 +211,7 @@ MoveReason reason_of_failure(const ClusterConfig& config, const ClusterState& st
   const ResourceOnNode& on = *state.find(resource, node);
   const std::string name = config.node_name(node);
   // A monitor that fails during a join makes its event before that of the join.
-  const bool has_failed = on.needs_stop && !on.failures.empty() && on.failures.back().action == Action::monitor;
+  const bool has_failed = has_failed_monitor(&on);
   return MoveReason::of(MoveCause::failure,
                         {has_failed ? fact_of_rule(resource, policy::describe(on.failures.back(), name), state)
                                     : CauseFact{CauseFact::Kind::found_stopped, resource, name}});
