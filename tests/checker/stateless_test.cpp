@@ -197,12 +197,12 @@ TEST_CASE("S26: an address is also surplus after a takeover with fencing disable
 
 TEST_CASE("S26: so is one without a mark, if its service is harmless twice", "[checker][S26]") {
   const auto trace = [](const std::string& unfenced, const std::string& evidence) {
-    std::string text = "5 -- config hash=h groups=ip,web;\n";
-    for (const std::string node : {"n1/a", "n2/b"}) {
-      text += "5 " + node + " commit_durable step=entry hash=h groups=ip,web; unfenced=" + unfenced + "\n5 " + node +
-              " commit_durable step=committed hash=h\n";
-    }
-    return text + "6 n2/b truth_up resource=ip\n6 n2/b truth_up resource=web\n" +
+    const auto stores = [&](const std::string& node) {
+      return "5 " + node + " commit_durable step=entry hash=h groups=ip,web; unfenced=" + unfenced + "\n5 " + node +
+             " commit_durable step=committed hash=h\n";
+    };
+    return "5 -- config hash=h groups=ip,web;\n" + stores("n1/a") + stores("n2/b") +
+           "6 n2/b truth_up resource=ip\n6 n2/b truth_up resource=web\n" +
            "12 n1/a op_begin resource=ip action=start op=3.1.1 mode=inplace evidence=" + evidence + "-1-a-1-1\n" +
            "13 n1/a truth_up resource=ip\n60 n2/b exec_begin resource=ip action=stop\n";
   };
