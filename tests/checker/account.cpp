@@ -48,8 +48,8 @@ class Account final : public Checker {
   void on(Duration now, const TraceEvent& event) override {
     if (event.kind == TraceKind::fault && event.get("fault").starts_with("clock-")) are_clocks_wrong_ = true;
     if (are_clocks_wrong_) return;
-    if (event.kind == TraceKind::msg_reject && event.get("unreadable") == "yes") may_lack_record_ = true;
-    if (event.kind == TraceKind::join) may_lack_record_ = false;
+    if (event.kind == TraceKind::msg_reject && event.get("unreadable") == "yes") may_differ_ = true;
+    if (event.kind == TraceKind::join) may_differ_ = false;
     if (event.kind == TraceKind::account && event.get("what") == "record") take(now, event);
     if (event.kind == TraceKind::account && event.get("what") == "rest") judge(now, event);
     truth_.on(now, event);
@@ -67,7 +67,7 @@ class Account final : public Checker {
 
   void judge(Duration now, const TraceEvent& rest) {
     truth_.close_spans(now);
-    if (!rest.get("difference").empty() && !may_lack_record_)
+    if (!rest.get("difference").empty() && !may_differ_)
       violated(now, formatted("the nodes tell of different incidents:\n{}", rest.get("difference")));
     for (auto& [name, service] : truth_.services()) {
       std::vector<Claim>& claims = claims_[name];
@@ -99,14 +99,21 @@ class Account final : public Checker {
     if (claim.told_at == now && claim.is("down") && has_served) violated(now, claim.text() + "; but it serves");
   }
 
+  /// An administrator may have wanted it stopped, or no duetd could see it go.
+  [[nodiscard]] bool may_lack_record(const TrueService& service, const TrueOutage::Beginning& how, Duration to) const {
+    using Kind = TrueOutage::Beginning::Kind;
+    if (how.kind == Kind::stop)
+      return truth_.was_any_disabled(how.at - redefinition_takes, to) || !truth_.was_whole(how.at, to);
+    return truth_.is_any_disabled_at(how.at, calm_tolerance) ||
+           (how.had_left && service.left_alone.touches(how.at, how.at));
+  }
+
   /// None missing, none shorter than it was.
   void judge_outage(Duration now, const std::string& name, const TrueService& service, const TrueOutage& outage,
                     const std::vector<Claim>& claims) {
     const Duration began = outage.beginning.at;
     const Duration to = outage.to.value_or(now);
-    const bool may_be_wanted =
-        outage.beginning.kind == TrueOutage::Beginning::Kind::stop &&
-        (truth_.was_any_disabled(began - redefinition_takes, to) || !truth_.was_whole(began, to));
+    const bool may_be_wanted = may_lack_record(service, outage.beginning, to);
     if (outage.witnesses.none() || to == outage.from || is_exempt(service, began, to)) return;
     const Duration slack = tolerance(began, to);
     Spans told;
@@ -176,7 +183,7 @@ class Account final : public Checker {
   ServiceTruth truth_;
   std::map<std::string, std::vector<Claim>> claims_;
   bool are_clocks_wrong_ = false;
-  bool may_lack_record_ = false;  ///< the heartbeat that carried it was damaged; it comes again at the next join
+  bool may_differ_ = false;  ///< the heartbeat that carried a record was damaged; it comes again at the next join
 };
 
 }  // namespace

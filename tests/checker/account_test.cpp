@@ -100,6 +100,33 @@ TEST_CASE("account: the record of a power loss names the node, unless a failure 
                          record_line("down_ms=29000 lasted_ms=11000 cause=failure")}));
 }
 
+TEST_CASE("account: a power-off needs no record amid a disable, or of what a leave has left alone", "[checker][S27]") {
+  const auto after = [](int second, const std::string& keys, const std::string& why) {
+    return is_untrue({{second, "-- account what=services services=r>r,;q>q,; " + keys},
+                      {30, "n1/a power_off why=" + why},
+                      {30, "n1/a truth_down resource=r"},
+                      {40, "n2/b truth_up resource=r"}});
+  };
+  CHECK_FALSE(after(30, "disabled=q", "power"));
+  CHECK(after(29, "disabled=q", "power"));
+  CHECK_FALSE(after(20, "left_alone=r", "shutdown"));
+  CHECK(after(20, "left_alone=r", "power"));
+  CHECK(after(20, "left_alone=q", "shutdown"));
+}
+
+TEST_CASE("account: a fencing that fails after one has succeeded has delayed nothing", "[checker][S27]") {
+  const auto after = [](const std::string& first) {
+    return is_untrue({{30, "n1/a power_off why=fenced"},
+                      {30, "n1/a truth_down resource=r"},
+                      {31, "n2/b fence_done target=1 target_boot=a result=" + first},
+                      {35, "n2/b fence_done target=1 target_boot=a result=failed"},
+                      {40, "n2/b truth_up resource=r"},
+                      record_line("down_ms=30000 lasted_ms=10000 cause=fencing lost=1")});
+  };
+  CHECK_FALSE(after("ok"));
+  CHECK(after("failed"));
+}
+
 TEST_CASE("account: a stop needs no record only while a service is disabled", "[checker][S27]") {
   std::multimap<int, std::string> lines{{30, "n1/a op_begin resource=r action=stop"},
                                         {30, "n1/a truth_down resource=r"},

@@ -70,9 +70,10 @@ void ServiceTruth::on(Duration now, const TraceEvent& event) {
     }
     case TraceKind::fence_done:
       for (TrueService& service : services_ | std::views::values) {
-        if (event.get("result") != "failed" || service.outages.empty() || service.outages.back().to) continue;
+        if (service.outages.empty() || service.outages.back().to) continue;
         TrueOutage& outage = service.outages.back();
-        outage.fencing_failed = outage.fencing_failed || outage.beginning.boot == event.get("target_boot");
+        if (outage.is_fenced || outage.beginning.boot != event.get("target_boot")) continue;
+        (event.get("result") == "failed" ? outage.fencing_failed : outage.is_fenced) = true;
       }
       return;
     case TraceKind::proc_start:
@@ -90,7 +91,11 @@ void ServiceTruth::on(Duration now, const TraceEvent& event) {
       const bool is_ordered = event.get("why").starts_with("fenced") || event.get("why") == "shutdown";
       dismiss_witness(now, node);
       std::erase_if(trusted_, [node](const Place& place) { return place.second == node; });
-      return refresh(now, {is_ordered ? OutageKind::switched_off : OutageKind::power_loss, node, now, "", event.boot});
+      return refresh(now, {.kind = is_ordered ? OutageKind::switched_off : OutageKind::power_loss,
+                           .node = node,
+                           .at = now,
+                           .boot = event.boot,
+                           .had_left = event.get("why") == "shutdown"});
     }
     case TraceKind::pause:
       dismiss_witness(now, node);
@@ -146,6 +151,12 @@ void ServiceTruth::close_spans(Duration now) {
 
 bool ServiceTruth::was_any_disabled(Duration from, Duration to) const {
   return std::ranges::any_of(services_, [&](const auto& one) { return one.second.disabled.touches(from, to); });
+}
+
+bool ServiceTruth::is_any_disabled_at(Duration at, Duration slack) const {
+  return std::ranges::any_of(services_ | std::views::values, [&](const TrueService& one) {
+    return one.disabled.touches(at, at + slack) && !one.disabled.touches(at - slack, at - slack);
+  });
 }
 
 void ServiceTruth::on_tick(Duration now, NodeNumber node) {

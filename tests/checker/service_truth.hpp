@@ -36,6 +36,7 @@ struct TrueOutage {
     std::string cause = {};    ///< of a stop: the only thing that has happened just before; may be empty
     std::string boot = {};     ///< that went off
     bool had_died = false;     ///< it ran nowhere even then
+    bool had_left = false;     ///< its node has shut down
     bool has_failure = false;  ///< of any operation since
   };
   Beginning beginning;
@@ -43,6 +44,7 @@ struct TrueOutage {
   std::optional<Duration> to = {};
   std::bitset<3> witnesses = {};  ///< by number: the duetd that had seen it serve, and has run without a pause since
   std::bitset<3> is_back_on = {};
+  bool is_fenced = false;
   bool start_failed = false;
   bool fencing_failed = false;  ///< of the boot that went off
 };
@@ -82,6 +84,8 @@ class ServiceTruth {
   [[nodiscard]] bool has_seen_failure() const { return has_seen_failure_; }
   /// An administrator had disabled a service, which stops those that need it too.
   [[nodiscard]] bool was_any_disabled(Duration from, Duration to) const;
+  /// The disable has taken effect within `slack` of that time.
+  [[nodiscard]] bool is_any_disabled_at(Duration at, Duration slack) const;
 
  private:
   void define(Duration now, const TraceEvent& event);

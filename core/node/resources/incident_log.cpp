@@ -102,8 +102,8 @@ bool IncidentLog::hears_all() const {
   if (!has_executor_ || paused_ == now()) return false;
   if (channel_.is_solo()) return true;
   if (!channel_.can_send() || heartbeat_.is_stalled()) return false;
-  if (!has_peer()) return true;
-  const NodeId peer = *config_.peer();
+  const NodeId peer = config_.peer().value_or(self());
+  if (peer == self() || state_.node(peer).membership != Membership::joined) return true;
   return now() - peer_.last_heard(peer).value_or(now()) <= heartbeat_overdue && !heartbeat_.peer_is_stalled() &&
          !state_.node(peer).fitness.lacks(Ability::execute);
 }
@@ -237,6 +237,7 @@ void IncidentLog::count_unseen(const Members& members, Open& open) const {
 }
 
 void IncidentLog::follow_serving(const Members& members, Track& track, NodeId node) {
+  const bool is_first = track.served.empty();
   const bool is_news = track.open || track.served.size() != members.size();
   track.node = node;
   track.move.reset();
@@ -249,7 +250,9 @@ void IncidentLog::follow_serving(const Members& members, Track& track, NodeId no
     const auto is_touched = [&](const ServiceMember& member) { return open.touched.contains(member.primitive.id); };
     const bool was_none = open.is_ordered && !open.record.loss && open.record.from == name_of(node) &&
                           std::ranges::none_of(members, is_touched);
-    return was_none ? withdraw(track) : finish(track, OutageRecord::State::served);
+    // A new duetd has taken it for one of the lost node, and then its probes have found it here.
+    const bool was_here = is_first && open.is_of_loss && !open.is_noted && node == self() && !open.started_on;
+    return was_none || was_here ? withdraw(track) : finish(track, OutageRecord::State::served);
   }
   if (!track.takeover || !has_peer()) return;
   if (node == self()) {

@@ -131,4 +131,16 @@ TEST_CASE("incidents: before its probes, a new duetd lists what ran on the lost 
     CHECK(std::ranges::count(open_outages(pair, left), service, &OutageRecord::service) == (lost == n1 ? 1 : 0));
 }
 
+TEST_CASE_METHOD(Moving, "incidents: what a new duetd finds on its own node was not on the lost one", "[node]") {
+  for (const NodeId id : {n1, n4}) node(id).keeps_events = true;
+  fence_works = false;
+  lose(active);
+  advance(12s);
+  for (const char* id : {"VIP", "haproxy"}) node(other).running[id] = true;
+  replace(other, node(other).core->handover());
+  alone(other);
+  advance(3s);
+  CHECK(outages(*this, other).empty());
+}
+
 }  // namespace duet::test::moves
