@@ -66,16 +66,10 @@ void ServiceTruth::on(Duration now, const TraceEvent& event) {
       const auto target = static_cast<NodeNumber>(number(event, "target"));
       if (is_proof && !model_.is_over(target, std::string{event.get("target_boot")}))
         misled_since_ = misled_since_.value_or(now);
-      return;
+      return on_fencing(event);
     }
     case TraceKind::fence_done:
-      for (TrueService& service : services_ | std::views::values) {
-        if (service.outages.empty() || service.outages.back().to) continue;
-        TrueOutage& outage = service.outages.back();
-        if (outage.is_fenced || outage.beginning.boot != event.get("target_boot")) continue;
-        (event.get("result") == "failed" ? outage.fencing_failed : outage.is_fenced) = true;
-      }
-      return;
+      return on_fencing(event);
     case TraceKind::proc_start:
     case TraceKind::proc_exit:
       apart_.add(now, now);
@@ -179,6 +173,16 @@ void ServiceTruth::on_fault(Duration now, const TraceEvent& event) {
   if (fault != "phase") slowed_.add(now, fault_end(now, event));
   if (fault != "phase" && !leaves) fault_ends_.add(fault_end(now, event), fault_end(now, event));
   if (fault == "stall-duetd") dismiss_witness(now, event.get("target") == "n2" ? 2 : 1);
+}
+
+/// Once the boot counts as down, no service waits for its fencing.
+void ServiceTruth::on_fencing(const TraceEvent& event) {
+  for (TrueService& service : services_ | std::views::values) {
+    if (service.outages.empty() || service.outages.back().to) continue;
+    TrueOutage& outage = service.outages.back();
+    if (outage.is_fenced || outage.beginning.boot != event.get("target_boot")) continue;
+    (event.get("result") == "failed" ? outage.fencing_failed : outage.is_fenced) = true;
+  }
 }
 
 void ServiceTruth::on_stimulus(Duration now, std::string_view cause) {

@@ -92,6 +92,7 @@ class ServiceTruth {
   void on_tick(Duration now, NodeNumber node);
   void on_fault(Duration now, const TraceEvent& event);
   void on_operation(Duration now, const TraceEvent& event);
+  void on_fencing(const TraceEvent& event);
   void on_stimulus(Duration now, std::string_view cause);
   void dismiss_witness(Duration now, NodeNumber node);
   void refresh(Duration now, const TrueOutage::Beginning& last);
