@@ -223,8 +223,9 @@ void IncidentLog::count_unseen(const Members& members, Open& open) const {
   open.looked = now();
   const auto is_certainly_down = [&](const Node& node) {
     const std::optional<Evidence>& evidence = state_.node(node.id).evidence;
-    // Evidence says nothing about the next boot, which may start a stateless service alone.
-    if (evidence && (evidence->kind == EvidenceKind::fencing_disabled || members.front().is_stateless)) return false;
+    // Evidence says nothing about the next boot, which may start a service alone if that needs no fencing.
+    const bool needs_no_fencing = !config_.options().stonith_enabled || members.front().is_stateless;
+    if (evidence && (evidence->kind == EvidenceKind::fencing_disabled || needs_no_fencing)) return false;
     return std::ranges::any_of(members, [&](const ServiceMember& member) {
       // What has failed may still run, and serve, until it is stopped.
       const ResourceOnNode* on = state_.find(member.primitive.id, node.id);
