@@ -113,7 +113,6 @@ class Account final : public Checker {
                     const std::vector<Claim>& claims) {
     const Duration began = outage.beginning.at;
     const Duration to = outage.to.value_or(now);
-    const bool may_be_wanted = may_lack_record(service, outage.beginning, to);
     if (outage.witnesses.none() || to == outage.from || is_exempt(service, began, to)) return;
     const Duration slack = tolerance(began, to);
     Spans told;
@@ -124,7 +123,7 @@ class Account final : public Checker {
       its.push_back(&claim);
       told.add(claim.began_unseen() ? std::min(from, outage.from) : from, claim.is("unknown") ? now : claim.to);
     }
-    if (may_be_wanted && told.within(outage.from, to) == Duration{0}) return;
+    if (told.within(outage.from, to) == Duration{0} && may_lack_record(service, outage.beginning, to)) return;
     evaluated();
     const std::string what = formatted("{} was down from {} to {} ms", name, outage.from / 1ms, to / 1ms);
     const Duration untold = to - outage.from - told.within(outage.from, to);
