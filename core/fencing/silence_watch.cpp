@@ -46,6 +46,7 @@ std::optional<Duration> SilenceWatch::watch(const DeviceStep& step, const Haste&
   answer_due_.reset();
   if (device.state == State::responsive && !mutant::active("TM6")) return std::nullopt;
   haste_ = haste;
+  is_repeat_ = false;
   // The agent fence_sbd is not killed at the end of the fencing window: a reset message that it has written to the
   // shared disks takes effect anyway. A slow status query also proves no outage, because one dead disk delays it.
   if (step.agent == sbd_agent) haste_.deadline.reset();
@@ -66,7 +67,9 @@ void SilenceWatch::ask_beside_order(const DeviceStep& step, const std::string& t
   answer_due_ = now + limit;
   if (const auto& deadline = haste_.deadline; deadline && now < deadline->if_slow) {
     const Duration left = std::max(std::clamp(now + needed, deadline->usual, deadline->if_slow) - now, Duration{1ms});
-    limit = std::chrono::ceil<std::chrono::milliseconds>(haste_.has_next_level ? std::min(limit, left) : left);
+    // A repeat can fall just before the deadline, where even a sound device could not answer in what is left.
+    const Duration granted = is_repeat_ ? std::max(limit, left) : left;
+    limit = std::chrono::ceil<std::chrono::milliseconds>(haste_.has_next_level ? std::min(limit, granted) : granted);
   }
   context_.calls.emplace_back(context_.power.ask(PowerStates::Reason::order, step, target, next_run++, limit));
 }
@@ -76,6 +79,7 @@ bool SilenceWatch::ends_order(PowerStates::Reading reading, Instant now) {
   answers_ = has_answered(now) && reading != PowerStates::Reading::unanswered;
   answer_due_.reset();
   if (reading == PowerStates::Reading::unanswered || mutant::active("TM7")) return haste_.exists();
+  is_repeat_ = true;
   context_.power.spend(PowerStates::Reason::order, now);
   beside_at_ = context_.power.next_allowed(PowerStates::Reason::order);
   return false;

@@ -93,6 +93,7 @@ class SilenceWatch {
   std::optional<Instant> beside_at_;   ///< the next query beside that order
   std::optional<Instant> answer_due_;  ///< of the open query beside that order
   bool answers_ = false;
+  bool is_repeat_ = false;            ///< the device has answered a query beside that order
   std::optional<Instant> silent_at_;  ///< the next query of a silent device
 };
 

@@ -265,6 +265,18 @@ TEST_CASE("fencer silence: no health check lets an order last into the window of
   CHECK(1s + bench.call(1s).timeout == ends);
 }
 
+TEST_CASE("fencer silence: a repeated query just before the deadline has its usual time", "[fencing][L1]") {
+  FencerBench bench;
+  bench.lose({.favoured = true});
+  bench.request.race.delay = 13s;
+  bench.want();
+  CHECK(bench.call().action == "off");
+  const auto first = bench.call(1s);
+  CHECK(1s + first.timeout == 6500ms);
+  bench.end(first, 0);
+  CHECK(bench.call(5s).timeout == 2s);
+}
+
 TEST_CASE("fencer silence: an order from before the loss ends with the first window", "[fencing][S5]") {
   FencerBench bench;
   if (GENERATE(true, false)) bench.levels.push_back(bench.levels.at(0));
