@@ -34,6 +34,10 @@ class RightOrder final : public Checker {
       case TraceKind::decision:
         ordered_.insert_or_assign(std::string{event.get("what")}, now);
         return;
+      case TraceKind::msg_send:  // a duetd can end between an order and the trace of its decision
+        if (event.get("body") == "order")
+          ordered_.insert_or_assign(formatted("{} {} on {}", action, resource, event.get("target")), now);
+        return;
       case TraceKind::truth_up:
         died_.erase({resource, event.node});
         return;

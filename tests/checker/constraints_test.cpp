@@ -76,6 +76,9 @@ TEST_CASE("begins: only addresses of one run that were ordered together may begi
   CHECK_FALSE(wrong(run + ordered("40", "start r1 on 1") + second));
   CHECK(wrong(config_with("groups=r1,r2,r3") + ordered("40", "start r1 on 1") + second));
   CHECK(wrong(run + second));
+  const std::string sent = "40 n1/a msg_send action=start resource=r1 target=1 body=";
+  CHECK_FALSE(wrong(run + sent + "order\n" + second));
+  CHECK(wrong(run + sent + "op_result\n" + second));
   CHECK(wrong(run + ordered("38", "start r1 on 1") + second));
   CHECK(wrong(run + ordered("40", "start r1 on 2") + second));
   CHECK(wrong(run + ordered("40", "stop r1 on 1") + second));
@@ -355,6 +358,8 @@ TEST_CASE("rest: a failed probe blocks a resource only where it has had the node
   CHECK(is_caught("resource=r1 target=1", "1"));
   CHECK(is_caught("resource=r3 target=2", "1"));
   CHECK(is_caught("resource=r1 target=2", "1", started("35", node2, "r1")));
+  CHECK(is_caught("resource=r1 target=2", "1",
+                  "35 n1/a commit_durable step=clear_caused_fencing resource=r1 target=2\n"));
 }
 
 TEST_CASE("rest: a clone is held only by a dependant that is unmanaged and up", "[checker][S14]") {

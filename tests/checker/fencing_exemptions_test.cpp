@@ -221,6 +221,19 @@ TEST_CASE("fencing exemptions: nor has a node that is held up beside such a late
   }
 }
 
+TEST_CASE("fencing exemptions: both nodes learn of the loss late, at different times", "[checker][S5]") {
+  const auto trace = [](const std::string& of_n1, const std::string& of_n2, const std::string& lost_by_n2) {
+    return of_n1 + of_n2 + loses_b("250") + lost_by_n2 + " n2/b view members=2 left=1 ring=5\n" +
+           against_b("299", "fence_dispatch cause_kind=lost") + kill_each_other();
+  };
+  const std::string paused = "240 n1/a pause\n243 n1/a resume\n";
+  const std::string stalled = "244 -- fault fault=stall-corosync target=n2 length_ms=5000\n";
+  check_limit("S5", trace(paused, stalled, "@"), "252.6", "252.4");
+  check_limit("S5", trace("@", stalled, "255"), paused, "");
+  check_limit("S5", trace("@", stalled, "255"), paused, paused + "243.5 n1/a digest\n");
+  check_limit("S5", trace(paused, "@", "255"), stalled, "");
+}
+
 TEST_CASE("fencing exemptions: an order that outlasts a pause or a meeting cannot be called back", "[checker][S5]") {
   const std::string order = fences_b("298", "lost");
   check_limit("S5", "297 n1/a resume\n" + order + "299 @ resume\n" + kill_each_other(), "n1/a", "n2/b");
@@ -302,6 +315,16 @@ TEST_CASE("fencing exemptions: how many fencings a fault allows", "[checker][L2]
   check_limit("L2", fault("lie") + success_at("8") + "@", "", success_at("9"));
   check_limit("L2", set_up + "6 n1/a admin_req what=@\n" + success_at("7"), "fence", "confirm");
   check_limit("L2", set_up + "6 n1/a admin_req what=fence\n" + success_at("7") + "@", "", success_at("8"));
+}
+
+TEST_CASE("fencing exemptions: an order for a failed operation may be confirmed as a loss", "[checker][L2]") {
+  const std::string trace =
+      "5 -- fault fault=phase target=set-up\n6 -- fault fault=stop-fail length_ms=1000\n"
+      "200 n1/a fence_dispatch target=2 @\n" +
+      against_b("202", "fence_done result=ok cause_kind=notice");
+  const std::string inside = "cause_kind=stop_failed target_boot=b";
+  check_limit("L2", trace, inside, "cause_kind=notice target_boot=b");
+  check_limit("L2", trace, inside, "cause_kind=stop_failed target_boot=z");
 }
 
 TEST_CASE("fencing exemptions: a node that starts alone may fence back once", "[checker][L2]") {

@@ -70,6 +70,9 @@ class OnePerFault final : public Checker {
     expire(now, event);
     if (event.kind == TraceKind::fault) fault(now, event);
     if (event.kind == TraceKind::admin_req && event.get("what") == "fence") ++allowed_;
+    const std::string target{event.get("target_boot")};
+    if (event.kind == TraceKind::fence_dispatch && is_failed_operation(event.get("cause_kind")))
+      ordered_off_.insert(target);
     if (event.kind != TraceKind::fence_done || event.get("result") != "ok" || !faults_are_told_) return;
     evaluated();
     if (now <= striking_until_) return;
@@ -78,7 +81,8 @@ class OnePerFault final : public Checker {
       return;
     may_fence_back_ = true;
     // Maintenance can put off the fencing for a failed operation for any time.
-    if (--(is_failed_operation(event.get("cause_kind")) && expired_ > 0 ? expired_ : allowed_) < 0)
+    const bool is_for_operation = is_failed_operation(event.get("cause_kind")) || ordered_off_.contains(target);
+    if (--(is_for_operation && expired_ > 0 ? expired_ : allowed_) < 0)
       violated(now, formatted("n{} fences once more than there were faults", event.node));
   }
 
@@ -147,6 +151,8 @@ class OnePerFault final : public Checker {
   std::set<NodeNumber> whole_;  ///< the nodes whose view contains both nodes
   Duration disturbed_until_{0};
   std::set<std::string> alone_;  ///< boots that have asked for quorum without their peer
+  /// Boots with an order for a failed operation. One that is cancelled too late strikes, and is confirmed as a loss.
+  std::set<std::string> ordered_off_;
   bool may_fence_back_ = false;
   Duration striking_until_{-1};
 };

@@ -204,7 +204,7 @@ class AtRest final : public Checker {
     const Place there{event.get("resource"), static_cast<NodeNumber>(number(event, "target"))};
     if (event.get("step") == "clear_caused_fencing") fenced_once_.erase(there);
     if (event.get("step") != "caused_fencing") return;
-    had_fenced_.insert(there);
+    started_.erase(there);
     fenced_once_.insert(there);
   }
 
@@ -239,6 +239,7 @@ class AtRest final : public Checker {
   void forget(NodeNumber node) {
     const auto there = [node](const auto& entry) { return entry.second == node; };
     std::erase_if(running_, there);
+    std::erase_if(started_, there);
     std::erase_if(dead_, there);
     std::erase_if(suspected_, there);
     std::erase_if(ignored_, there);
@@ -249,7 +250,7 @@ class AtRest final : public Checker {
   }
 
   void begin(Duration now, const Place& here) {
-    had_fenced_.erase(here);
+    started_.insert(here);
     if (book_.newest() != nullptr && !book_.newest()->banned.empty()) evaluated();
     if (book_.binds(now, here.second, [&](const RulesAtRest& rules) { return rules.banned.contains(here); })) {
       violated(now, formatted("n{} starts {}, which is banned from there", here.second, here.first));
@@ -320,11 +321,9 @@ class AtRest final : public Checker {
     }
     for (const Place& place : ignored_) held.insert(place.first);
     // A probe that fails where the resource has had the node fenced blocks it, as on-fail=block would (S23).
-    for (const Place& place : had_fenced_) {
-      if (suspected_.contains(place)) held.insert(place.first);
-    }
     for (const Place& place : fenced_once_) {
-      if (has_used_its_fencing(rules, place)) held.insert(place.first);
+      const bool is_suspect = suspected_.contains(place) && !started_.contains(place);
+      if (is_suspect || has_used_its_fencing(rules, place)) held.insert(place.first);
     }
     std::set<Place> believed = up_;
     believed.insert(dead_.begin(), dead_.end());
@@ -408,8 +407,8 @@ class AtRest final : public Checker {
   Duration changed_{0};
   bool looked_ = false;
   std::set<Place> up_;           ///< in the rest that is looked at
-  std::set<Place> had_fenced_;   ///< and not started there since
-  std::set<Place> fenced_once_;  ///< and not cleaned up since
+  std::set<Place> fenced_once_;  ///< it has had that node fenced, and was not cleaned up since
+  std::set<Place> started_;      ///< since that fencing, in the node's present boot
   std::set<Place> dead_;         ///< unnoticed
   std::set<Place> suspected_;    ///< a probe, or a monitor of an unmanaged one, has failed: a copy until it is stopped
   std::set<Place> ignored_;      ///< its last monitor has failed while that asked for nothing

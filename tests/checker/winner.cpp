@@ -18,8 +18,12 @@ class OneWinner final : public Checker {
  public:
   explicit OneWinner(const ClusterModel& model) : Checker{"S5"}, model_{model} {}
 
+  [[nodiscard]] bool wants_digests() const override { return true; }
   void on(Duration now, const TraceEvent& event) override {
     switch (event.kind) {
+      case TraceKind::digest:
+        boots_[event.boot].ticked = now;
+        return;
       case TraceKind::proc_start:
         if (event.get("process") == "duetd") started(event);
         return delayed(event);
@@ -54,7 +58,8 @@ class OneWinner final : public Checker {
     bool follows_failure = false;
     bool excused = false;  ///< exempt regardless of the other node's request
     Duration learnt{0};    ///< the delay that its node has learnt and takes for agreed
-    Duration took{0};      ///< by the device; known once it has struck
+    std::optional<Duration> late_loss = {};
+    Duration took{0};  ///< by the device; known once it has struck
 
     [[nodiscard]] bool is_for_operation() const { return is_failed_operation(cause_kind); }
   };
@@ -70,6 +75,8 @@ class OneWinner final : public Checker {
     bool peer_is_late = false;  ///< the peer was paused, stalled or without duetd when this boot lost it
     /// An attempt has failed after the late peer had begun to count its own slots, or this boot was held up too.
     bool has_no_lead = false;
+    /// When this boot lost its peer, if it had been paused or stalled since its last heartbeat.
+    std::optional<Duration> late_loss = {};
   };
   struct Boot {
     Split split;
@@ -78,6 +85,7 @@ class OneWinner final : public Checker {
     std::string asleep_at_start;  ///< the boot of the peer, if that was paused when this duetd started
     Duration stalled_until{0};    ///< corosync or duetd stands still, so a loss is noticed only then
     Duration resumed{0};
+    Duration ticked{0};
     Duration met{0};  ///< its last view of both nodes
     std::string killer;
     Order fatal;  ///< the killer's order
@@ -111,6 +119,8 @@ class OneWinner final : public Checker {
     const bool lacks_machine = event.get("corosync") == "1" || event.get("corosync") == "2";
     const bool is_loss = lacks_machine && !std::exchange(self.split.has_loss, true);
     if (event.get("left").empty() && !is_loss) return;
+    if (std::max(self.stalled_until, self.resumed) > std::max(self.ticked, self.met))
+      self.split.late_loss = self.split.late_loss.value_or(now);
     const NodeModel& peer = model_.node(3 - event.node);
     const bool is_deaf = is_loss && peer.on && peer.view.empty();
     if (peer.paused || is_deaf || now < boots_[peer.boot].stalled_until) self.split.peer_is_late = true;
@@ -138,7 +148,7 @@ class OneWinner final : public Checker {
         kind == "startup" && !self.asleep_at_start.empty() && self.asleep_at_start == event.get("target_boot");
     self.orders.push_back({now, next_supply ? self.orders.back().began : now, kind, request.has_failed,
                            kind == "administrator" || strangers || request.misled || self.split.has_no_lead,
-                           std::chrono::milliseconds{number(event, "learnt_ms")}});
+                           std::chrono::milliseconds{number(event, "learnt_ms")}, self.split.late_loss});
   }
 
   void answered(const TraceEvent& event) {
@@ -171,6 +181,8 @@ class OneWinner final : public Checker {
     // A delay counts only if both nodes use it. Then it must keep the orders of a slower device apart too.
     const Duration allowed = std::max(longest_power_off, std::min(one.learnt, other.learnt) / 2);
     if (one.excused || other.excused || std::max(one.took, other.took) > allowed) return true;
+    // Each counts its slots from its own report.
+    if (one.late_loss && other.late_loss && abs(*one.late_loss - *other.late_loss) > allowed) return true;
     if (one.cause_kind == "startup" && other.cause_kind == "startup") return true;  // the delays have no common start
     return one.is_for_operation() && other.is_for_operation() && (one.follows_failure || other.follows_failure);
   }
