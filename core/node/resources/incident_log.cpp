@@ -89,12 +89,23 @@ void IncidentLog::learn_services() {
   services_ = service_table(config_.effective());
   for (auto& [service, track] : tracks_) {
     if (!track.open || services_->contains(service)) continue;
+    hand_down(track);
     // A delete first stops the service for a while, as a restart does.
     track.open->record.cause.has(Fact::disabled) ? withdraw(track) : finish(track, OutageRecord::State::stopped);
   }
   std::erase_if(tracks_, [this](const auto& track) { return !services_->contains(track.first); });
   last_places_.forget_unless(
       [this](const ObjectId& id) { return services_->contains(outermost(config_.effective(), id)); });
+}
+
+/// A resource that is down stays down when it enters or leaves a group, so the new service continues the incident.
+void IncidentLog::hand_down(const Track& old) {
+  for (const ObjectId& member : old.served) {
+    const auto heir = services_->find(outermost(config_.effective(), member));
+    if (heir == services_->end() || tracks_.contains(heir->first) || serving_node(heir->second, old)) continue;
+    Track& track = tracks_[heir->first] = {.node = old.node, .served = old.served};
+    begin(heir->first, track, old.open->origin, now());
+  }
 }
 
 /// Whether a change of a service on a joined node would be known here at once.
@@ -191,15 +202,20 @@ void IncidentLog::follow_failure(const ClusterEvent& failure) {
   }
 }
 
-/// A walk through 1,000 services costs too much for each order and result. It waits for the next plan, as they do.
+/// A walk through 1,000 services costs too much for each order and result, so it waits for the next plan as they do.
+/// A heartbeat or a monitor that changes nothing only lets the open outages age.
 void IncidentLog::follow_services() {
   const std::set<ObjectId> touched = std::exchange(touched_, {});
-  if (!plan_status_.is_postponed()) {
+  if (plan_status_.is_postponed()) {
+    for (const ObjectId& service : touched) {
+      if (services_->contains(service)) follow_service(service, services_->at(service), tracks_[service]);
+    }
+  } else if (std::exchange(walked_, step_.generation()) != step_.generation() || plan_status_.is_new() || loss_) {
     for (const auto& [service, members] : *services_) follow_service(service, members, tracks_[service]);
-    return;
-  }
-  for (const ObjectId& service : touched) {
-    if (services_->contains(service)) follow_service(service, services_->at(service), tracks_[service]);
+  } else {
+    for (auto& [service, track] : tracks_) {
+      if (track.open) follow_service(service, services_->at(service), track);
+    }
   }
 }
 

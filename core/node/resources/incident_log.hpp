@@ -110,6 +110,7 @@ class IncidentLog : public Component {
   [[nodiscard]] static OutageRecord record_of(const Open& open, Instant end);
 
   void learn_services();
+  void hand_down(const Track& old);
   void follow_hearing();
   void read_events();
   void follow_loss(NodeId peer);
@@ -148,6 +149,7 @@ class IncidentLog : public Component {
   Deafness deafness_;
   Instant stall_began_;  ///< of the newest stall of corosync's ring
   std::uint64_t last_event_ = 0;
+  std::uint64_t walked_ = 0;  ///< the generation of the status at the last walk through all services
   BootId peer_boot_;
   bool has_executor_ = false;
   bool knows_places_ = false;  ///< since this process began, it has known where everything runs

@@ -214,6 +214,19 @@ TEST_CASE_METHOD(Moving, "incidents: a new or disabled member is none, and a dis
   CHECK(outages(*this, other).back().state == State::stopped);
 }
 
+TEST_CASE_METHOD(Moving, "incidents: one goes on when its resource enters a new group", "[node]") {
+  for (const NodeId id : {n1, n4}) node(id).always_exit["follower start"] = 1;
+  change({UpdateResource{"follower", {}, {{"critical", "false"}}, {}}});
+  break_service("follower");
+  change({GroupAdd{GroupPlace{"late", {}, {}}, {"follower"}}});
+  for (const NodeId id : {n1, n4}) node(id).always_exit.clear();
+  ask_for(CleanupResource{});
+  const std::vector<OutageRecord> grouped = outages(*this, other, "late");
+  REQUIRE(grouped.size() == 1);
+  CHECK((grouped[0].state == State::served && grouped[0].cause.cause == MoveCause::failure));
+  CHECK(grouped[0].began_ms == outages(*this, other, "follower").at(0).began_ms);
+}
+
 TEST_CASE_METHOD(Moving, "incidents: a stop during a maintenance has no known length", "[node]") {
   change({SetAttributes{AttributeScope::properties, {{"maintenance-mode", "true"}}}});
   node(active).running["haproxy"] = false;
