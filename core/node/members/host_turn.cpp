@@ -75,16 +75,19 @@ void HostTurn::poll(NodeId peer) {
 }
 
 bool HostTurn::wants_own_turn(NodeId peer, const FenceRace& race) {
-  const NodeId favoured = planner_.favoured();  // none once the peer has left
-  if (favoured == NodeId{} ? race.favoured != true : favoured != self() || planner_.is_targeted()) return false;
   const FenceRequest* request = fencer_.wanted();
-  const bool is_lost = request != nullptr ? request->race.contest == Contest::loss : favoured == NodeId{};
+  const auto is_preferred = [this] { return planner_.favoured() == self() && !planner_.is_targeted(); };
+  const bool are_joined = state_.joined().size() > 1;
+  if (are_joined && request == nullptr) {
+    const auto heard = peer_.last_heard(peer);
+    if (heard) step_.wake_at(*heard + heartbeat_overdue);
+    // In this order, because finding the preferred survivor weighs every resource.
+    return heard && now() >= *heard + heartbeat_overdue && is_preferred();
+  }
+  if (are_joined ? !is_preferred() : race.favoured != true) return false;
+  const bool is_lost = request == nullptr || request->race.contest == Contest::loss;
   if (is_lost && race.loss) return now() <= window_from_loss(race, now()).latest;
-  if (request != nullptr) return !fencer_.backs_off() && !(fencer_.begun() && favoured == NodeId{});
-  const auto heard = peer_.last_heard(peer);
-  if (favoured == NodeId{} || !heard) return false;
-  step_.wake_at(*heard + heartbeat_overdue);
-  return now() >= *heard + heartbeat_overdue;
+  return request != nullptr && !fencer_.backs_off() && (are_joined || !fencer_.begun());
 }
 
 bool HostTurn::wants_peers_turn(NodeId peer) {
