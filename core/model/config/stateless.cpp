@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <set>
 
 #include "core/base/format.hpp"
@@ -65,22 +66,23 @@ struct StatelessCandidate {
 std::vector<StatelessCandidate> stateless_candidates(const ClusterConfig& config) {
   std::vector<StatelessCandidate> found;
   if (!has_stateless_marks(config)) return found;
-  std::set<ObjectId> met;
-  for (const Primitive& first : config.primitives) {
-    const RequiresOwner owner = requires_owner(config, first);
-    if (met.contains(first.id) || !is_marked_stateless(*owner.meta)) continue;
-    StatelessCandidate& one = found.emplace_back(StatelessCandidate{{}, owner, bound_primitives(config, first.id), {}});
-    for (const ObjectId& id : moving_together(config, first.id)) {
-      const Primitive& primitive = *config.primitive(id);
-      met.insert(id);
-      if (!is_marked_stateless(*requires_owner(config, primitive).meta)) {
-        one.waiting.push_back(id);
-        continue;
-      }
-      one.service.members.push_back(id);
-      if (primitive.agent.address_parameter() != nullptr) one.service.addresses.push_back(id);
+  std::vector<ObjectId> marked;
+  for (const Primitive& primitive : config.primitives) {
+    if (is_marked_stateless(*requires_owner(config, primitive).meta)) marked.push_back(primitive.id);
+  }
+  const std::set<ObjectId> has_mark{std::from_range, marked};
+  std::vector<ObjectId> firsts;
+  for (const std::set<ObjectId>& together : sets_moving_together(config, marked)) {
+    firsts.push_back(*std::ranges::find_if(marked, [&](const ObjectId& id) { return together.contains(id); }));
+    StatelessCandidate& one = found.emplace_back();
+    one.owner = requires_owner(config, *config.primitive(firsts.back()));
+    for (const ObjectId& id : together) {
+      (has_mark.contains(id) ? one.service.members : one.waiting).push_back(id);
+      if (has_mark.contains(id) && config.primitive(id)->agent.address_parameter() != nullptr)
+        one.service.addresses.push_back(id);
     }
   }
+  for (auto&& [one, bound] : std::views::zip(found, bound_primitives(config, firsts))) one.bound = std::move(bound);
   return found;
 }
 

@@ -3,6 +3,7 @@
 #include "core/model/config/ties.hpp"
 
 #include <map>
+#include <ranges>
 
 #include "core/model/config/clone.hpp"
 #include "core/model/config/group_order.hpp"
@@ -140,7 +141,7 @@ std::set<ObjectId> related_primitives(const ClusterConfig& config, const std::ve
   return graph.primitives_from({ids.begin(), ids.end()});
 }
 
-std::set<ObjectId> bound_primitives(const ClusterConfig& config, const ObjectId& id) {
+std::vector<std::set<ObjectId>> bound_primitives(const ClusterConfig& config, const std::vector<ObjectId>& ids) {
   TieGraph graph{config};
   for (const ColocationConstraint& item : config.colocations) {
     if (item.score.is_infinity()) graph.tie(item.resource, item.with);
@@ -148,7 +149,8 @@ std::set<ObjectId> bound_primitives(const ClusterConfig& config, const ObjectId&
   for (const OrderConstraint& item : config.orders) {
     if (item.kind == OrderKind::mandatory) graph.tie(item.first, item.then);
   }
-  return graph.primitives_from({id});
+  return {std::from_range,
+          ids | std::views::transform([&](const ObjectId& id) { return graph.primitives_from({id}); })};
 }
 
 std::optional<std::set<ObjectId>> affected_primitives(const ClusterConfig& before, const ClusterConfig& after) {

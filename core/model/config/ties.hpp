@@ -19,8 +19,9 @@ namespace duet {
 /// The primitives that any chain of orders and colocations connects with one of `ids`, their own included.
 [[nodiscard]] std::set<ObjectId> related_primitives(const ClusterConfig& config, const std::vector<ObjectId>& ids);
 
-/// The same for mandatory orders and for colocations with the score INFINITY alone.
-[[nodiscard]] std::set<ObjectId> bound_primitives(const ClusterConfig& config, const ObjectId& id);
+/// The same for each of `ids` by itself, by mandatory orders and colocations with the score INFINITY alone.
+[[nodiscard]] std::vector<std::set<ObjectId>> bound_primitives(const ClusterConfig& config,
+                                                               const std::vector<ObjectId>& ids);
 
 /// Returns the primitives that start after one of `firsts`, by any chain of groups and orders.
 [[nodiscard]] std::set<ObjectId> starting_after(const ClusterConfig& config, std::vector<ObjectId> firsts);
