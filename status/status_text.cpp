@@ -226,8 +226,10 @@ std::string status_text(const StatusModel& model, const StatusOptions& options) 
 }
 
 std::string check_line(const StatusModel& model) {
+  constexpr std::size_t named_max = 10;  // NRPE cuts the line after 1,024 bytes, and the figures come last
   std::size_t online = 0;
   std::size_t started = 0;
+  std::size_t services = 0;
   std::string what;
   std::optional<std::int64_t> proof;  // of the device that was proven longest ago
   for (const auto& node : model.nodes) online += node.online ? 1U : 0U;
@@ -236,11 +238,13 @@ std::string check_line(const StatusModel& model) {
       started += item.active() ? 1U : 0U;
       if (item.proven_ms) proof = std::max(proof.value_or(0), *item.proven_ms);
     }
-    if (!group.items.empty() && !is_device(group.items.front()) && group.items.front().active()) {
+    if (group.items.empty() || is_device(group.items.front()) || !group.items.front().active()) continue;
+    if (++services <= named_max) {
       what += formatted("{}{} on {}", what.empty() ? "" : ", ", group.id.empty() ? group.items.front().id : group.id,
                         group.items.front().nodes.front());
     }
   }
+  if (services > named_max) what += formatted(" and {} more", services - named_max);
   if (model.reasons.empty()) {
     what += formatted("{}{} nodes online", what.empty() ? "" : ", ", online);
     if (proof) what += formatted(", fencing checked {} ago", age_text(*proof));

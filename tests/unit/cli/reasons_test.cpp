@@ -2,12 +2,22 @@
 // The reasons in `status`, `why` and `--wait`: what they quote, announce and advise.
 #include "core/message/ipc_compat.hpp"
 #include "core/model/reports/finding_codes.hpp"
+#include "status/status_text.hpp"
 #include "tests/catch.hpp"
 #include "tests/unit/cli/fixture.hpp"
 
 namespace duet::cli::test {
 
 using Catch::Contains;
+
+TEST_CASE("reasons: the line for Nagios names ten services, so that its figures are not cut off", "[cli]") {
+  StatusModel model;
+  ItemStatus started;
+  started.role = RunState::started;
+  started.nodes = {"server1"};
+  for (int n = 1; n <= 1000; ++n) model.resources.push_back({.id = "web" + std::to_string(n), .items = {started}});
+  CHECK_THAT(check_line(model), Contains(", web10 on server1 and 990 more, ") && Contains("resources_started=1000;"));
+}
 
 TEST_CASE("reasons: a failure is quoted once and escaped once", "[cli][why][V14]") {
   FakeDaemon daemon;
