@@ -451,10 +451,15 @@ class Bench:
         if self.settled().name != "server1":  # where the tables expect the group
             self.tool("server1", "resource", "move", "hagroup", "server1", "--wait=30")
         for what, table in (("a question", commands.READS), ("a change acknowledged", commands.CHANGES)):
-            times = commands.measure(self.settled(), table, turns)
-            slow = sorted(times, key=lambda words, times=times: statistics.median(times[words]))[-3:]
-            self.progress.say(f"slowest: {', '.join(slow)}")
-            self.results[f"{what}, each kind"] = [statistics.median(taken) for taken in times.values()]
+            self.time_commands(what, table, turns)
+
+    def time_commands(self, what: str, table: str, turns: int) -> None:
+        """Notes the median of each command of a table of lab.commands."""
+        measured = commands.measure(self.settled(), table, turns)
+        times = {words: statistics.median(taken) for words, taken in measured.items()}
+        slow = sorted(times, key=times.__getitem__)[-5:]
+        self.progress.say("slowest: " + ", ".join(f"{words} ({times[words]:.3f})" for words in slow))
+        self.results[f"{what}, each kind"] = list(times.values())
 
     def forming(self, rounds=3):
         """Two machines that know each other become a cluster and start; what was configured is gone."""

@@ -5,6 +5,7 @@ import json
 import os
 import time
 
+from lab import commands
 from lab.journal import Journal
 from lab.node import Node
 from lab.settings import LabError
@@ -57,6 +58,7 @@ def scale(bench: Bench, journal: Journal, build_dir: str, _rounds: int) -> None:
                             for number in range(ADDED)]
     first.write("/root/large.json", json.dumps(config))
     _measure(bench, "restore", "duet config restore /root/large.json --yes")
+    bench.time_commands("1,000 resources, a question", commands.READS, 3)
     _measure(bench, "standby", f"duet node standby {second.name}")
     second.sh("duet cluster stop", timeout=300)
     _measure(bench, "rejoin", f"duet cluster start {second.name} --wait=600")
@@ -64,5 +66,6 @@ def scale(bench: Bench, journal: Journal, build_dir: str, _rounds: int) -> None:
              "duet history -n 100; duet diff | grep turn=100", timeout=600)
     bench.note("1,000 resources, 100 commits: peak resident MiB of duetd",
                int(first.sh(f"grep VmHWM {_DUETD}/status").split()[1]) / 1024)
+    bench.time_commands("1,000 resources, a change acknowledged", commands.CHANGES, 3)
     bench.note("1,000 resources: overdue heartbeats",
                sum(node.sh("journalctl -q -u duetd").count("overdue") for node in (first, second)))

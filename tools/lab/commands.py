@@ -6,6 +6,7 @@ from .settings import LabError
 # Every kind of question. Not `doctor`: it tries things out over the network.
 READS = """status|status --full|status --output-format=json|status resources|status nodes|status cluster|status corosync
 status quorum|status groups|cluster status|cluster config|cluster corosync|quorum|quorum status|pcsd status
+status --compact|why hagroup|why server4|events|consent|help status
 why-not haproxy server4|simulate|verify|config|export cmd|history|show 1
 resource|resource config|resource relations haproxy|resource failcount|resource group|resource defaults|resource list
 resource agents|resource describe ocf:heartbeat:IPaddr2|constraint|node attribute|property config --all
