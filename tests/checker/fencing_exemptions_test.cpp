@@ -320,7 +320,7 @@ TEST_CASE("fencing exemptions: how many fencings a fault allows", "[checker][L2]
 TEST_CASE("fencing exemptions: an order for a failed operation may be confirmed as a loss", "[checker][L2]") {
   const std::string trace =
       "5 -- fault fault=phase target=set-up\n6 -- fault fault=stop-fail length_ms=1000\n"
-      "200 n1/a fence_dispatch target=2 @\n" +
+      "8 n1/a view members=1,2\n8 n2/b view members=1,2\n200 n1/a fence_dispatch target=2 @\n" +
       against_b("202", "fence_done result=ok cause_kind=notice");
   const std::string inside = "cause_kind=stop_failed target_boot=b";
   check_limit("L2", trace, inside, "cause_kind=notice target_boot=b");

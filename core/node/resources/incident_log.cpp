@@ -89,23 +89,27 @@ void IncidentLog::learn_services() {
   services_ = service_table(config_.effective());
   for (auto& [service, track] : tracks_) {
     if (!track.open || services_->contains(service)) continue;
-    hand_down(track);
     // A delete first stops the service for a while, as a restart does.
-    track.open->record.cause.has(Fact::disabled) ? withdraw(track) : finish(track, OutageRecord::State::stopped);
+    const bool is_void = hand_down(track) || track.open->record.cause.has(Fact::disabled);
+    is_void ? withdraw(track) : finish(track, OutageRecord::State::stopped);
   }
   std::erase_if(tracks_, [this](const auto& track) { return !services_->contains(track.first); });
   last_places_.forget_unless(
       [this](const ObjectId& id) { return services_->contains(outermost(config_.effective(), id)); });
 }
 
-/// A resource that is down stays down when it enters or leaves a group, so the new service continues the incident.
-void IncidentLog::hand_down(const Track& old) {
+/// A resource that is down stays down when it enters or leaves a group, so its outage becomes that of the new service.
+bool IncidentLog::hand_down(const Track& old) {
+  bool has_heir = false;
   for (const ObjectId& member : old.served) {
     const auto heir = services_->find(outermost(config_.effective(), member));
     if (heir == services_->end() || tracks_.contains(heir->first) || serving_node(heir->second, old)) continue;
-    Track& track = tracks_[heir->first] = {.node = old.node, .served = old.served};
-    begin(heir->first, track, old.open->origin, now());
+    Open& open = *(tracks_[heir->first] = old).open;
+    open.record.service = heir->first;
+    open.is_noted = false;
+    has_heir = true;
   }
+  return has_heir;
 }
 
 /// Whether a change of a service on a joined node would be known here at once.
@@ -205,12 +209,13 @@ void IncidentLog::follow_failure(const ClusterEvent& failure) {
 /// A walk through 1,000 services costs too much for each order and result, so it waits for the next plan as they do.
 /// A heartbeat or a monitor that changes nothing only lets the open outages age.
 void IncidentLog::follow_services() {
-  const std::set<ObjectId> touched = std::exchange(touched_, {});
+  const std::set<ObjectId> touched = std::exchange(backlog_.touched, {});
   if (plan_status_.is_postponed()) {
     for (const ObjectId& service : touched) {
       if (services_->contains(service)) follow_service(service, services_->at(service), tracks_[service]);
     }
-  } else if (std::exchange(walked_, step_.generation()) != step_.generation() || plan_status_.is_new() || loss_) {
+  } else if (backlog_.walked != step_.generation() || plan_status_.is_new() || loss_) {
+    backlog_.walked = step_.generation();
     for (const auto& [service, members] : *services_) follow_service(service, members, tracks_[service]);
   } else {
     for (auto& [service, track] : tracks_) {
@@ -534,7 +539,7 @@ void IncidentLog::ordered(const Order& order) {
 
 void IncidentLog::ended(NodeId node, const OpResult& result) {
   const ObjectId service = outermost(config_.committed(), result.resource);
-  touched_.insert(service);
+  backlog_.touched.insert(service);
   const OpStatus status = result.outcome.status;
   const bool changes = activates(result.action) || result.action == Action::stop || result.action == Action::demote;
   if (const auto probed = tracks_.find(service); result.action == Action::probe && probed != tracks_.end()) {

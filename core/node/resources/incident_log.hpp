@@ -80,6 +80,11 @@ class IncidentLog : public Component {
     std::optional<MoveReason> move = {};  ///< of the move that has been ordered
     std::optional<Takeover> takeover = {};
   };
+  /// Which services the next poll must look at.
+  struct Backlog {
+    std::set<ObjectId> touched;  ///< those that have had a result since the last poll
+    std::uint64_t walked = 0;    ///< all, unless the status still has this generation
+  };
   /// The newest time in which news of the services could not reach this node.
   struct Deafness {
     Instant from;
@@ -110,7 +115,7 @@ class IncidentLog : public Component {
   [[nodiscard]] static OutageRecord record_of(const Open& open, Instant end);
 
   void learn_services();
-  void hand_down(const Track& old);
+  [[nodiscard]] bool hand_down(const Track& old);
   void follow_hearing();
   void read_events();
   void follow_loss(NodeId peer);
@@ -137,7 +142,7 @@ class IncidentLog : public Component {
   LastPlaces last_places_;
   std::optional<ServiceTable> services_;  ///< computed on first use
   std::map<ObjectId, Track> tracks_;
-  std::set<ObjectId> touched_;  ///< the services that have had a result since the last poll
+  Backlog backlog_;
   std::optional<PeerLoss> loss_;
   std::optional<Origin> loss_origin_;  ///< set once the loss interrupts services
   std::optional<Origin> last_origin_;
@@ -149,7 +154,6 @@ class IncidentLog : public Component {
   Deafness deafness_;
   Instant stall_began_;  ///< of the newest stall of corosync's ring
   std::uint64_t last_event_ = 0;
-  std::uint64_t walked_ = 0;  ///< the generation of the status at the last walk through all services
   BootId peer_boot_;
   bool has_executor_ = false;
   bool knows_places_ = false;  ///< since this process began, it has known where everything runs

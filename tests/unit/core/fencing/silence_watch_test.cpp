@@ -267,8 +267,8 @@ TEST_CASE("fencer silence: no health check lets an order last into the window of
 
 TEST_CASE("fencer silence: a repeated query just before the deadline has its usual time", "[fencing][L1]") {
   FencerBench bench;
-  bench.lose({.favoured = true});
-  bench.request.race.delay = 13s;
+  bench.request.race = {
+      .favoured = true, .loss = PeerLoss{bench.now, bench.now}, .delay = 13s, .contest = Contest::loss};
   bench.want();
   CHECK(bench.call().action == "off");
   const auto first = bench.call(1s);

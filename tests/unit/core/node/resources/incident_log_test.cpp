@@ -224,7 +224,8 @@ TEST_CASE_METHOD(Moving, "incidents: one goes on when its resource enters a new 
   const std::vector<OutageRecord> grouped = outages(*this, other, "late");
   REQUIRE(grouped.size() == 1);
   CHECK((grouped[0].state == State::served && grouped[0].cause.cause == MoveCause::failure));
-  CHECK(grouped[0].began_ms == outages(*this, other, "follower").at(0).began_ms);
+  CHECK(grouped[0].lasted_ms > 3000);  // of which 2 s in the group
+  CHECK(outages(*this, other, "follower").back().is_withdrawn);
 }
 
 TEST_CASE_METHOD(Moving, "incidents: a stop during a maintenance has no known length", "[node]") {
