@@ -15,7 +15,6 @@ namespace duet::cli {
 namespace {
 
 using keepalived::Conf;
-using keepalived::Finding;
 
 /// Calls `visit` with every place of the Conf.
 void for_each_place(Conf& conf, const auto& visit) {
@@ -110,12 +109,12 @@ std::string permit_comments(const std::map<std::string, std::vector<std::string>
 }  // namespace
 
 bool KeepalivedImport::loses_something() const {
-  return std::ranges::contains(findings, keepalived::Fate::lost, &Finding::fate);
+  return std::ranges::contains(findings, keepalived::Fate::lost, &keepalived::Finding::fate);
 }
 
 std::vector<std::string> KeepalivedImport::texts(keepalived::Fate fate) const {
   std::vector<std::string> lines;
-  for (const Finding& finding : findings) {
+  for (const keepalived::Finding& finding : findings) {
     if (finding.fate == fate) lines.push_back(escape_line(formatted("{}: {}", to_string(finding.place), finding.text)));
   }
   return lines;
@@ -133,8 +132,8 @@ KeepalivedImport convert_keepalived(const Conf& first_given, const Conf& second_
   }
   KeepalivedImport imported{.commands = {}, .findings = first.findings, .permits = {}};
   std::set<std::pair<keepalived::Fate, std::string_view>> said;
-  for (const Finding& finding : first.findings) said.emplace(finding.fate, finding.text);
-  for (const Finding& finding : second.findings) {
+  for (const keepalived::Finding& finding : first.findings) said.emplace(finding.fate, finding.text);
+  for (const keepalived::Finding& finding : second.findings) {
     if (!said.contains({finding.fate, finding.text})) imported.findings.push_back(finding);
   }
   ServiceCommands commands{{first.node, second.node}, imported.findings};
@@ -145,7 +144,7 @@ KeepalivedImport convert_keepalived(const Conf& first_given, const Conf& second_
       {keepalived::Fate::differs, whole_file,
        "VRRP: an address does not start while another machine answers for it. If only the heartbeats "
        "are lost, it stays on one node"});
-  std::ranges::stable_sort(imported.findings, {}, [&](const Finding& one) {
+  std::ranges::stable_sort(imported.findings, {}, [&](const keepalived::Finding& one) {
     return std::pair{order[one.place.file], one.place.line};
   });
 

@@ -23,7 +23,7 @@ namespace duet::execd {
 
 namespace {
 
-constexpr const char* record_name = "keepalived-take-over";
+constexpr const char* take_over_record = "keepalived-take-over";
 constexpr auto stage_words = std::to_array<std::string_view>({"untouched", "begun", "halted", "returning", "returned"});
 constexpr std::string_view permit_mark = "  # from keepalived.conf, until a hand-back";
 
@@ -118,12 +118,12 @@ ExpandedConf expanded_conf(const std::vector<keepalived::File>& files, std::stri
 
 Result<KeepalivedRecord> read_keepalived_record(const Settings& settings) {
   const auto directory = DUET_TRY(open_record_directory(settings));
-  if (!directory.has(record_name)) return KeepalivedRecord{};
-  const std::string text = DUET_TRY(directory.read(record_name, listed_file_max));
+  if (!directory.has(take_over_record)) return KeepalivedRecord{};
+  const std::string text = DUET_TRY(directory.read(take_over_record, listed_file_max));
   const auto lines = split_keeping_empty(text, '\n');
   const auto stage = lines.size() < 4 ? stage_words.end() : std::ranges::find(stage_words, lines[0]);
   if (stage == stage_words.end()) {
-    return fail(Errc::storage, formatted("{}/{} is damaged", directory.path(), record_name));
+    return fail(Errc::storage, formatted("{}/{} is damaged", directory.path(), take_over_record));
   }
   return KeepalivedRecord{static_cast<KeepalivedStage>(stage - stage_words.begin()), std::string{lines[1]},
                           std::string{lines[2]}, lines[3] == "enabled"};
@@ -133,7 +133,7 @@ Result<void> write_keepalived_record(const Settings& settings, const KeepalivedR
   const std::string text = formatted("{}\n{}\n{}\n{}\n", stage_words.at(std::to_underlying(record.stage)), record.path,
                                      record.config_id, record.was_enabled ? "enabled" : "disabled");
   const auto directory = DUET_TRY(open_record_directory(settings));
-  return directory.write(record_name, text, 0600);
+  return directory.write(take_over_record, text, 0600);
 }
 
 Result<void> take_keepalived_arguments(const std::vector<std::string>& words, KeepalivedRecord& record) {
