@@ -17,7 +17,7 @@ Edit a copy, and roll it out from either node. A base name works too, if only on
 duet rollout /etc/haproxy/haproxy.cfg /root/draft.cfg
 ```
 
-. Both nodes run the service's own test and its *ready-test*. Only these see the new content in the file's place.
+. Both nodes run the service's own test, and the idle node its *ready-test*. Only these see the new content in the file's place.
   For haproxy, a new *bind* needs a free port and an address that the node can have. *--dry-run* ends here.
 . The node that runs the service replaces its file and reloads the service. Owner, mode, ACL and SELinux label stay.
 . The service is on trial for 2 s: its check must pass, or else its unit must stay active. If the trial fails, the

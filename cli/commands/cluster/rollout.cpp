@@ -215,7 +215,12 @@ std::vector<BootId> staying_boots(const ClusterView& view) {
 void await_turn(Shell& shell) {
   std::string told;
   for (Outcome<void> idle; !(idle = refuse_beside_job(shell)); shell.forget_view()) {
-    if (std::exchange(told, idle.error().what) != idle.error().what) shell.note(formatted("Waiting: {}.\n", told));
+    if (std::exchange(told, idle.error().what) != idle.error().what) {
+      // A reboot waits for a good health, which this roll-out may be meant to restore.
+      const auto view = shell.view();
+      const bool is_reboot = view && (*view)->job && (*view)->job->kind == PlannedJob::Kind::reboot;
+      shell.note(formatted("Waiting: {}.{}\n", told, is_reboot ? " To end it: duet node reboot --cancel" : ""));
+    }
     shell.machine().sleep(500ms);
   }
   const auto is_in_transit = [](const auto& entry) {

@@ -103,6 +103,8 @@ def test_beside_a_reboot(c):
         command = _start(c, "server1", "node reboot server4")
         reached()
         _all_are_refused(c, "reboot of server4", ["server1"])
+        said = c.sh("server1", f"timeout 5 duet {ROLL_OUT} 2>&1", check=False)
+        expect("To end it: duet node reboot --cancel" in said, f"a waiting roll-out names no way out: {said}")
         c.sh("server1", "systemctl kill -s KILL duet-admind")
     command.communicate(timeout=60)
     for node in c.nodes:
