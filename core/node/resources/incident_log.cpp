@@ -255,7 +255,9 @@ void IncidentLog::count_unseen(const Members& members, Open& open) const {
       return state_of(member, node.id) >= MemberState::mute && !may_serve && !member.is_left_alone;
     });
   };
-  open.is_sure = std::ranges::all_of(config_.effective().nodes, is_certainly_down) || mutant::active("IL1");
+  // Even this node's own results wait until the peer has said hello, which a stalled duetd does not.
+  open.is_sure = (!channel_.is_merging() && std::ranges::all_of(config_.effective().nodes, is_certainly_down)) ||
+                 mutant::active("IL1");
 }
 
 void IncidentLog::follow_serving(const Members& members, Track& track, NodeId node) {
