@@ -221,7 +221,7 @@ TEST_CASE("fencing exemptions: nor has a node that is held up beside such a late
   }
 }
 
-TEST_CASE("fencing exemptions: both nodes learn of the loss late, at different times", "[checker][S5]") {
+TEST_CASE("fencing exemptions: a node learns of the loss late, and the other has lost its lead", "[checker][S5]") {
   const auto trace = [](const std::string& of_n1, const std::string& of_n2, const std::string& lost_by_n2) {
     return of_n1 + of_n2 + loses_b("250") + lost_by_n2 + " n2/b view members=2 left=1 ring=5\n" +
            against_b("299", "fence_dispatch cause_kind=lost") + kill_each_other();
@@ -232,6 +232,9 @@ TEST_CASE("fencing exemptions: both nodes learn of the loss late, at different t
   check_limit("S5", trace("@", stalled, "255"), paused, "");
   check_limit("S5", trace("@", stalled, "255"), paused, paused + "243.5 n1/a digest\n");
   check_limit("S5", trace(paused, "@", "255"), stalled, "");
+  const std::string tried = against_b("200", "fence_dispatch cause_kind=lost");
+  check_limit("S5", trace(tried, stalled, "@"), "252.6", "252.4");
+  check_limit("S5", trace(tried, "@", "255"), stalled, "");
 }
 
 TEST_CASE("fencing exemptions: an order that outlasts a pause or a meeting cannot be called back", "[checker][S5]") {

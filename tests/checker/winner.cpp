@@ -51,6 +51,11 @@ class OneWinner final : public Checker {
   }
 
  private:
+  /// When a boot has lost its peer, and whether it had been paused or stalled since its last heartbeat.
+  struct Loss {
+    Duration at;
+    bool was_held = false;
+  };
   struct Order {
     Duration dispatched{0};
     Duration began{0};  ///< with several power supplies, the dispatch time for the first
@@ -58,7 +63,7 @@ class OneWinner final : public Checker {
     bool follows_failure = false;
     bool excused = false;  ///< exempt regardless of the other node's request
     Duration learnt{0};    ///< the delay that its node has learnt and takes for agreed
-    std::optional<Duration> late_loss = {};
+    std::optional<Loss> loss = {};
     Duration took{0};  ///< by the device; known once it has struck
 
     [[nodiscard]] bool is_for_operation() const { return is_failed_operation(cause_kind); }
@@ -75,8 +80,7 @@ class OneWinner final : public Checker {
     bool peer_is_late = false;  ///< the peer was paused, stalled or without duetd when this boot lost it
     /// An attempt has failed after the late peer had begun to count its own slots, or this boot was held up too.
     bool has_no_lead = false;
-    /// When this boot lost its peer, if it had been paused or stalled since its last heartbeat.
-    std::optional<Duration> late_loss = {};
+    std::optional<Loss> loss = {};
   };
   struct Boot {
     Split split;
@@ -119,8 +123,8 @@ class OneWinner final : public Checker {
     const bool lacks_machine = event.get("corosync") == "1" || event.get("corosync") == "2";
     const bool is_loss = lacks_machine && !std::exchange(self.split.has_loss, true);
     if (event.get("left").empty() && !is_loss) return;
-    if (std::max(self.stalled_until, self.resumed) > std::max(self.ticked, self.met))
-      self.split.late_loss = self.split.late_loss.value_or(now);
+    if (!self.split.loss)
+      self.split.loss = {now, std::max(self.stalled_until, self.resumed) > std::max(self.ticked, self.met)};
     const NodeModel& peer = model_.node(3 - event.node);
     const bool is_deaf = is_loss && peer.on && peer.view.empty();
     if (peer.paused || is_deaf || now < boots_[peer.boot].stalled_until) self.split.peer_is_late = true;
@@ -148,7 +152,7 @@ class OneWinner final : public Checker {
         kind == "startup" && !self.asleep_at_start.empty() && self.asleep_at_start == event.get("target_boot");
     self.orders.push_back({now, next_supply ? self.orders.back().began : now, kind, request.has_failed,
                            kind == "administrator" || strangers || request.misled || self.split.has_no_lead,
-                           std::chrono::milliseconds{number(event, "learnt_ms")}, self.split.late_loss});
+                           std::chrono::milliseconds{number(event, "learnt_ms")}, self.split.loss});
   }
 
   void answered(const TraceEvent& event) {
@@ -177,12 +181,17 @@ class OneWinner final : public Checker {
     return order;
   }
 
+  /// Each node counts its slots from its own report of the loss. That is safe only while the other one keeps its lead.
+  [[nodiscard]] static bool counts_from_later(const Order& late, const Order& other, Duration allowed) {
+    return late.loss && other.loss && late.loss->was_held && late.loss->at - other.loss->at > allowed &&
+           (other.loss->was_held || other.follows_failure);
+  }
+
   [[nodiscard]] static bool may_overlap(const Order& one, const Order& other) {
     // A delay counts only if both nodes use it. Then it must keep the orders of a slower device apart too.
     const Duration allowed = std::max(longest_power_off, std::min(one.learnt, other.learnt) / 2);
     if (one.excused || other.excused || std::max(one.took, other.took) > allowed) return true;
-    // Each counts its slots from its own report.
-    if (one.late_loss && other.late_loss && abs(*one.late_loss - *other.late_loss) > allowed) return true;
+    if (counts_from_later(one, other, allowed) || counts_from_later(other, one, allowed)) return true;
     if (one.cause_kind == "startup" && other.cause_kind == "startup") return true;  // the delays have no common start
     return one.is_for_operation() && other.is_for_operation() && (one.follows_failure || other.follows_failure);
   }
