@@ -66,6 +66,5 @@ def scale(bench: Bench, journal: Journal, build_dir: str, _rounds: int) -> None:
              "duet history -n 100; duet diff | grep turn=100", timeout=600)
     bench.note("1,000 resources, 100 commits: peak resident MiB of duetd",
                int(first.sh(f"grep VmHWM {_DUETD}/status").split()[1]) / 1024)
-    bench.time_commands("1,000 resources, a change acknowledged", commands.CHANGES, 3)
     bench.note("1,000 resources: overdue heartbeats",
                sum(node.sh("journalctl -q -u duetd").count("overdue") for node in (first, second)))
